@@ -17,15 +17,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Backs up the partitions of one broker. The backup creates hard links to the segment files, which
  * the caller must remove afterwards.
  */
 final class Backup {
-  private static final int MAX_REPOSITORY_CHECKS = 12;
-  private static final long REPOSITORY_CHECK_MILLIS = 5_000;
   private static final String UPLOAD_KEY_PREFIX = "v1/upload/";
 
   /** How long other brokers wait for this broker's upload, which may have been killed. */
@@ -37,8 +34,10 @@ final class Backup {
   private final List<Disk> disks;
   private final Report report;
   private final Restic restic;
+  private final BackupLedger ledger;
+  private final History history;
 
-  /** The file with the history id and the topics of this broker's previous backup. */
+  /** The file with the history id, repository id and topics of this broker's previous backup. */
   private final Path stateFile;
 
   private boolean isLedgerAvailable = true;
@@ -50,115 +49,106 @@ final class Backup {
     this.disks = disks;
     this.report = report;
     this.restic = new Restic(settings, disks, report);
+    this.ledger = new BackupLedger(settings.clientConfig());
+    this.history = new History(admin, settings, ledger, restic, report);
     this.stateFile = disks.get(0).workDirectory().resolve("previous-backup.properties");
   }
 
   void run() throws IOException, ExecutionException, InterruptedException {
-    Ledger.createTopic(admin);
-    String history = History.idOf(admin);
+    BackupLedger.createTopic(admin);
+    String historyId = History.idOf(admin);
     PropertyTree previous = PropertyTree.read(stateFile);
-    try (Ledger ledger = new Ledger(settings)) {
-      requireOwnHistory(ledger, previous.getString("history").equals(history));
-      String turn = UPLOAD_KEY_PREFIX + broker;
-      tryWrite(ledger, Map.of(turn, Instant.now().plus(UPLOAD_TURN).toString()));
-      try {
-        captureAndUpload(ledger, history, previous);
-      } finally {
-        tryWrite(ledger, Collections.singletonMap(turn, null));
-      }
+    String repository = openOwnRepository(historyId, previous);
+    String turn = UPLOAD_KEY_PREFIX + broker;
+    tryWrite(Map.of(turn, Instant.now().plus(UPLOAD_TURN).toString()));
+    try {
+      captureAndUpload(historyId, repository, previous);
+    } finally {
+      tryWrite(Collections.singletonMap(turn, null));
     }
   }
 
   /**
-   * Refuses to back up a cluster that has not been restored yet, because its backups would become
-   * the newest restore points.
-   *
-   * @param hasBackedUp whether this volume has been backed up as part of the same cluster
+   * Returns the repository's id. Refuses to back up a cluster that has not been restored yet,
+   * because its backups would become the newest restore points.
    */
-  private void requireOwnHistory(Ledger ledger, boolean hasBackedUp)
+  private String openOwnRepository(String historyId, PropertyTree previous)
       throws IOException, ExecutionException, InterruptedException {
     try {
-      ledger.refresh();
-    } catch (TimeoutException e) {
+      ledger.refresh(admin);
+    } catch (ExecutionException | KafkaException e) {
       // An offline ledger must not stop the backups of the partitions that are online.
-      if (!hasBackedUp || settings.awaitedRestoreId().isPresent()) {
+      if (!previous.getString("history").equals(historyId)) {
+        throw e;
+      }
+      String repository = restic.requireRepository();
+      if (previous.has("repository") && !previous.getString("repository").equals(repository)) {
         throw e;
       }
       reportUnavailableLedger(e);
-      return;
+      return repository;
     }
-    Optional<String> id = settings.awaitedRestoreId();
-    if (id.isPresent() && ledger.get(BackupLedger.restoreKey(id.get())).isEmpty()) {
-      throw new BackupException("No backup is made until the restore in kafka.yaml is complete."
-          + " Let it finish, or remove restore.");
-    }
-    Optional<Snapshot> predecessor =
-        new History(admin, settings, ledger, restic, report).findPredecessor();
+    String repository = history.openRepository();
+    Optional<Snapshot> predecessor = history.findPredecessor(repository);
     if (predecessor.isPresent()) {
       throw new BackupException(
           FailureKind.PREDECESSOR,
-          "No backup is made. " + History.describePredecessor(predecessor.get()));
+          "No backup is made. " + history.describePredecessor(predecessor.get()));
     }
+    history.adopt(repository, historyId);
+    return repository;
   }
 
-  private void captureAndUpload(Ledger ledger, String history, PropertyTree previous)
+  private void captureAndUpload(String historyId, String repository, PropertyTree previous)
       throws IOException, ExecutionException, InterruptedException {
+    // Read the restores first, so that the snapshot has the topics of each restore that it names.
+    RestoreProgress progress = new RestoreProgress(ledger, settings);
+    List<String> labels = new ArrayList<>(List.of(Snapshot.HISTORY_LABEL + "=" + historyId));
+    progress.completedRestores().forEach(id -> labels.add(Snapshot.RESTORED_LABEL + "=" + id));
+    history.adoptedHistories(repository).stream()
+        .filter(id -> !id.isEmpty() && !id.equals(historyId))
+        .forEach(id -> labels.add(Snapshot.CONTINUES_LABEL + "=" + id));
     // Capture before anything slow, so that all brokers capture at nearly the same time.
     PartitionCapture capture = new PartitionCapture(admin, settings, ledger, disks);
     Manifest manifest = capture.run();
     Instant point = Snapshot.restorePointOf(capture.time());
     TopicContinuity continuity = new TopicContinuity(previous.child("topic"), settings.retention());
+    ledger.entriesBelow(BackupLedger.topicKey("")).forEach((topic, expiry) -> {
+      if (expiry.equals(BackupLedger.NEVER_EXPIRES) && manifest.topic(topic).isEmpty()) {
+        continuity.addVanishedTopic(topic);
+      }
+    });
     continuity
-        .compare(manifest, point, id -> ledger.get(Ledger.restoredTopicKey(id)).isPresent())
+        .compare(manifest, point, progress.restoredTopicIds()::contains)
         .forEach(report::addWarning);
+    continuity.gaps().forEach(gap -> labels.add(Snapshot.GAP_LABEL + "=" + gap));
     for (Disk disk : disks) {
       Path file = Files.createDirectories(disk.linksDirectory()).resolve(Manifest.FILE);
       Files.writeString(file, manifest.toPropertiesText());
     }
-    openRepository();
     List<String> damage = SegmentVerifier.findDamage(
         manifest, disks.get(0).workDirectory().resolve("verified.properties"));
-    awaitTurn(ledger);
-    upload(history, capture.time());
+    awaitTurn();
+    upload(historyId, labels, capture.time());
 
     PropertyTree state = new PropertyTree();
-    state.put("history", history);
+    state.put("history", historyId);
+    state.put("repository", repository);
     continuity.state().toMap().forEach(state.child("topic")::put);
     state.write(stateFile);
-    recordTopics(ledger, manifest);
+    recordTopics(manifest);
     reportOmissions(capture, damage);
-  }
-
-  /**
-   * Waits until the restic repository exists. Only the first broker creates it, because two
-   * concurrent runs of {@code restic init} can corrupt it.
-   */
-  private void openRepository() throws IOException, InterruptedException {
-    for (int checks = 1; !restic.repositoryExists(); checks++) {
-      if (broker.equals(settings.firstBroker())) {
-        restic.createRepository();
-        report.log("Created the repository " + settings.repository());
-        return;
-      }
-      if (checks == MAX_REPOSITORY_CHECKS) {
-        throw new BackupException(
-            FailureKind.REPOSITORY,
-            "The repository " + settings.repository() + " does not exist yet. The first backup of "
-                + settings.firstBroker() + " creates it.");
-      }
-      Thread.sleep(REPOSITORY_CHECK_MILLIS);
-    }
   }
 
   /**
    * Waits for the uploads of the brokers whose names sort first. restic deduplicates only against
    * finished uploads, so simultaneous uploads would store every replica.
    */
-  private void awaitTurn(Ledger ledger) throws InterruptedException {
+  private void awaitTurn() throws InterruptedException {
     Instant deadline = Instant.now().plus(UPLOAD_TURN);
     try {
       while (isLedgerAvailable && Instant.now().isBefore(deadline)) {
-        ledger.refresh();
+        ledger.refresh(admin);
         Optional<String> first = ledger.entriesBelow(UPLOAD_KEY_PREFIX).entrySet().stream()
             .filter(turn -> turn.getKey().compareTo(broker) < 0)
             .filter(turn -> Instant.parse(turn.getValue()).isAfter(Instant.now()))
@@ -170,26 +160,25 @@ final class Backup {
         report.markRunning("Waiting for the upload of " + first.get() + ".");
         Thread.sleep(2 * Requests.POLL_MILLIS);
       }
-    } catch (TimeoutException e) {
+    } catch (ExecutionException | KafkaException e) {
       reportUnavailableLedger(e);
     }
   }
 
-  private void upload(String history, Instant time) throws IOException, InterruptedException {
-    List<Snapshot> snapshots = restic.listSnapshots().stream()
-        .filter(snapshot -> snapshot.clusterTag().equals(settings.clusterTag()))
-        .collect(Collectors.toList());
+  private void upload(String historyId, List<String> labels, Instant time)
+      throws IOException, InterruptedException {
+    List<Snapshot> snapshots = Snapshot.withTag(restic.listSnapshots(), settings.clusterTag());
     List<Instant> points = new ArrayList<>();
     snapshots.forEach(snapshot -> points.add(snapshot.restorePoint()));
     report.setRestorePoints(points);
-    Optional<Snapshot> parent = Snapshot.findParent(snapshots, broker, history);
-    if (Snapshot.hasOtherWriter(snapshots, broker, history)) {
+    Optional<Snapshot> parent = Snapshot.findParent(snapshots, broker, historyId);
+    if (Snapshot.hasOtherWriter(snapshots, broker, historyId)) {
       report.addWarning("Another running cluster also writes backups under the name "
           + settings.clusterTag() + ", and a restore may take the backups of either cluster. Give"
           + " one of them another backup.repository.");
     }
     List<Path> links = disks.stream().map(Disk::linksDirectory).collect(Collectors.toList());
-    report.log(restic.backup(broker, history, time, parent, links));
+    report.log(restic.backup(broker, labels, time, parent, links));
     points.add(Snapshot.restorePointOf(time));
     points.sort(Collections.reverseOrder());
     report.setRestorePoints(points);
@@ -199,14 +188,14 @@ final class Backup {
    * Records the backed-up topics in the ledger topic, so that the provisioner does not recreate
    * them as empty topics if they disappear.
    */
-  private void recordTopics(Ledger ledger, Manifest manifest) throws InterruptedException {
+  private void recordTopics(Manifest manifest) throws InterruptedException {
     String expiry = Instant.now().plus(settings.retention()).toString();
     Map<String, String> entries = new HashMap<>();
     manifest.topicNames().forEach(topic -> entries.put(BackupLedger.topicKey(topic), expiry));
-    tryWrite(ledger, entries);
+    tryWrite(entries);
   }
 
-  private void tryWrite(Ledger ledger, Map<String, String> entries) throws InterruptedException {
+  private void tryWrite(Map<String, String> entries) throws InterruptedException {
     try {
       if (isLedgerAvailable) {
         ledger.write(entries);
@@ -218,7 +207,7 @@ final class Backup {
 
   private void reportUnavailableLedger(Exception error) {
     isLedgerAvailable = false;
-    report.log("The backup continues without " + Ledger.TOPIC + ": " + error);
+    report.log("The backup continues without " + BackupLedger.TOPIC + ": " + error);
   }
 
   private void reportOmissions(PartitionCapture capture, List<String> damage)
@@ -234,7 +223,15 @@ final class Backup {
           + String.join(", ", capture.laggingPartitions()));
     }
     List<String> errors = new ArrayList<>();
+    FailureKind kind = FailureKind.OTHER;
+    if (!capture.offlinePartitions().isEmpty()) {
+      kind = FailureKind.INCOMPLETE;
+      errors.add("These partitions have no leader, and are not in the backup: "
+          + String.join(", ", capture.offlinePartitions())
+          + ". Everything else was saved. Repair their broker or disk.");
+    }
     if (!damage.isEmpty()) {
+      kind = FailureKind.DAMAGE;
       errors.add(String.join("\n", damage) + "\nThe damage is on the disk of " + broker
           + ". Everything else was saved. If the partition has other replicas, replace this disk.");
     }
@@ -244,8 +241,7 @@ final class Backup {
           + ". All other topics were saved. Add these topics to backup.exclude.");
     }
     if (!errors.isEmpty()) {
-      throw new BackupException(
-          damage.isEmpty() ? FailureKind.OTHER : FailureKind.DAMAGE, String.join("\n", errors));
+      throw new BackupException(kind, String.join("\n", errors));
     }
   }
 }

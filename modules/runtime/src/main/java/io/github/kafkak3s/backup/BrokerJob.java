@@ -143,9 +143,8 @@ final class BrokerJob {
       } else if (command.equals("recover")) {
         new Recovery(admin, settings, disks, report).run();
       } else {
-        try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
-          new Restore(admin, settings, ledger, disks, report).run();
-        }
+        new Restore(admin, settings, Requests.openLedger(admin, settings, report), disks, report)
+            .run();
       }
       return 0;
     } finally {

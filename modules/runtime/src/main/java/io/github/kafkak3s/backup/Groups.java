@@ -91,6 +91,27 @@ final class Groups {
   }
 
   /**
+   * Moves the groups of a topic back to their offsets in the backup, or to its start if they had
+   * none. Returns the groups that rejected this because they have members.
+   */
+  Set<String> rewind(TopicToRestore topic) throws ExecutionException, InterruptedException {
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = new TreeMap<>();
+    fetchOffsets()
+        .forEach((group, committed) -> committed.forEach((partition, current) -> {
+          if (current == null || !partition.topic().equals(topic.name())) {
+            return;
+          }
+          OffsetAndMetadata saved = topic
+              .groupOffsets(partition)
+              .getOrDefault(group, new OffsetAndMetadata(topic.startOffset(partition)));
+          if (saved.offset() < current.offset()) {
+            offsets.computeIfAbsent(group, key -> new HashMap<>()).put(partition, saved);
+          }
+        }));
+    return commit(offsets);
+  }
+
+  /**
    * Returns the state of each group of a {@code GroupType}. Uses reflection, because this program
    * is compiled against Kafka 3.9, which has only consumer groups.
    */

@@ -94,10 +94,12 @@ public final class Main {
         return new Maintenance(restic, settings, report).verify();
       case "check":
         Admin admin = Requests.connect(settings, CONNECT_TIMEOUT);
-        try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
-          return new History(admin, settings, ledger, restic, report)
-              .findPredecessor()
-              .map(History::describePredecessor)
+        try {
+          History history = new History(
+              admin, settings, Requests.openLedger(admin, settings, report), restic, report);
+          return history
+              .findPredecessor(history.openRepository())
+              .map(history::describePredecessor)
               .orElse("The repository has no backups of a lost cluster.");
         } finally {
           admin.close(Duration.ZERO);

@@ -15,7 +15,6 @@ final class Maintenance {
   static final String MARKER_TAG = "kafka-k3s-verified";
 
   private static final String PART_LABEL = "part";
-  private static final String NO_REPOSITORY = "There is no repository yet.";
 
   private final Restic restic;
   private final Settings settings;
@@ -27,19 +26,22 @@ final class Maintenance {
     this.report = report;
   }
 
-  /**
-   * Deletes this cluster's expired snapshots, and returns a summary. Retention counts from each
-   * broker's own newest snapshot, so a broker whose backups fail keeps its last ones.
-   */
+  /** Deletes this cluster's expired snapshots, and returns a summary. */
   String prune() throws IOException, InterruptedException {
-    if (!restic.repositoryExists()) {
-      return NO_REPOSITORY;
-    }
+    restic.requireRepository();
     List<Snapshot> snapshots = restic.listSnapshots();
-    List<String> obsolete =
-        new ArrayList<>(Snapshot.expiredIdsOfRemovedBrokers(snapshots, settings));
+    settings.requirePastStartOver();
+    Expiry expiry = new Expiry(snapshots, settings);
+    List<String> obsolete = new ArrayList<>();
+    expiry.expiredSnapshots().forEach(snapshot -> obsolete.add(snapshot.id()));
     markers(snapshots).stream().skip(1).forEach(marker -> obsolete.add(marker.id()));
     restic.forgetAndPrune(obsolete);
+    if (!expiry.pinnedPoints().isEmpty()) {
+      report.addWarning(
+          "These restore points do not expire, because they have records that later"
+              + " backups lack: " + expiry.pinnedPoints()
+              + ". Restore the records, or set backup.startOver to the last of these times to abandon them.");
+    }
     return "The expired backups are deleted.";
   }
 
@@ -48,9 +50,7 @@ final class Maintenance {
    * A part that fails is read again by the next run, so damage is reported until it is repaired.
    */
   String verify() throws IOException, InterruptedException {
-    if (!restic.repositoryExists()) {
-      return NO_REPOSITORY;
-    }
+    restic.requireRepository();
     int parts = settings.verifyDays();
     int previous = markers(restic.listSnapshots()).stream()
         .findFirst()

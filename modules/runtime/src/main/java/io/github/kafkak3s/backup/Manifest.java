@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.provision.BackupLedger;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class Manifest {
 
   /** Returns whether a topic belongs to one cluster, so that it is neither saved nor restored. */
   static boolean isSystemTopic(String name) {
-    return name.equals(Ledger.TOPIC) || name.equals(REMOTE_LOG_METADATA);
+    return name.equals(BackupLedger.TOPIC) || name.equals(REMOTE_LOG_METADATA);
   }
 
   /** Returns whether the manifest has the positions of the partitions of all brokers. */
@@ -248,6 +249,19 @@ final class Manifest {
     /** Returns the base offset of the active segment. Compaction has not read beyond it. */
     long activeSegmentOffset() {
       return tree.has("active") ? tree.getLong("active") : endOffset();
+    }
+
+    /**
+     * Returns whether a {@code retention.bytes} makes Kafka delete the first segment. Earlier
+     * releases did not record that segment's size, so any excess counts for their backups.
+     */
+    boolean losesSegmentAt(long limit) {
+      long first = tree.has("firstBytes") ? tree.getLong("firstBytes") : 1;
+      return sizeInBytes() - first >= limit;
+    }
+
+    void setFirstSegmentBytes(long bytes) {
+      tree.put("firstBytes", bytes);
     }
 
     void setSegmentOffsets(long first, long active) {

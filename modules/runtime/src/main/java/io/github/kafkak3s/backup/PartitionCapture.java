@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.provision.BackupLedger;
 import io.github.kafkak3s.provision.MinIsrCaps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,14 +30,15 @@ import org.apache.kafka.common.config.ConfigResource;
 final class PartitionCapture {
   private final Admin admin;
   private final Settings settings;
-  private final Ledger ledger;
+  private final BackupLedger ledger;
   private final List<Disk> disks;
   private final Manifest manifest = new Manifest();
   private final Set<String> tieredTopics = new TreeSet<>();
   private final Set<String> laggingPartitions = new TreeSet<>();
+  private final Set<String> offlinePartitions = new TreeSet<>();
   private Instant time;
 
-  PartitionCapture(Admin admin, Settings settings, Ledger ledger, List<Disk> disks) {
+  PartitionCapture(Admin admin, Settings settings, BackupLedger ledger, List<Disk> disks) {
     this.admin = admin;
     this.settings = settings;
     this.ledger = ledger;
@@ -59,7 +61,7 @@ final class PartitionCapture {
     // Check the ISR again: only a replica that is still in sync is sure to have every record below
     // the end offsets.
     partitions.retainAll(findInSyncPartitions(Requests.describeTopics(admin, topics.keySet())));
-    if (partitions.isEmpty() && !laggingPartitions.isEmpty()) {
+    if (partitions.isEmpty() && !(laggingPartitions.isEmpty() && offlinePartitions.isEmpty())) {
       throw new IOException("The broker is not in sync for any of its partitions.");
     }
     for (TopicPartition partition : partitions) {
@@ -89,6 +91,11 @@ final class PartitionCapture {
   /** Returns the partitions that were skipped because this broker's replica is not in sync. */
   Set<String> laggingPartitions() {
     return laggingPartitions;
+  }
+
+  /** Returns this broker's partitions that no broker can back up, because they have no leader. */
+  Set<String> offlinePartitions() {
+    return offlinePartitions;
   }
 
   private Map<String, TopicDescription> addTopicsToManifest()
@@ -137,7 +144,7 @@ final class PartitionCapture {
     return saved;
   }
 
-  private static boolean hasLeader(TopicPartitionInfo info) {
+  static boolean hasLeader(TopicPartitionInfo info) {
     return info.leader() != null && !info.leader().isEmpty();
   }
 
@@ -151,7 +158,8 @@ final class PartitionCapture {
         if (hasLeader(info) && info.isr().stream().anyMatch(node -> node.id() == broker)) {
           inSync.add(partition);
         } else if (info.replicas().stream().anyMatch(node -> node.id() == broker)) {
-          laggingPartitions.add(partition.toString());
+          Set<String> skipped = hasLeader(info) ? laggingPartitions : offlinePartitions;
+          skipped.add(partition.toString());
         }
       }
     }
@@ -176,15 +184,15 @@ final class PartitionCapture {
         // Extend the backup at least to the start of the active segment, because compaction may
         // have replaced a record with a newer record anywhere before that segment.
         long active = BatchReader.baseOffsetOf(segments.get(segments.size() - 1));
-        topic
-            .addPartition(
-                partition.partition(),
-                parent.toString(),
-                Math.max(position.startOffset, first),
-                Math.max(position.endOffset, active),
-                bytes,
-                segments.size())
-            .setSegmentOffsets(first, active);
+        Manifest.Partition saved = topic.addPartition(
+            partition.partition(),
+            parent.toString(),
+            Math.max(position.startOffset, first),
+            Math.max(position.endOffset, active),
+            bytes,
+            segments.size());
+        saved.setSegmentOffsets(first, active);
+        saved.setFirstSegmentBytes(Files.size(segments.get(0)));
         return;
       }
     }

@@ -26,9 +26,10 @@ final class RecentBackups {
   /** Twice the longest backup interval that kafka.yaml allows. */
   static final Duration MAX_AGE = Duration.ofDays(2);
 
-  private static final int MAX_MISSED_BACKUPS = 2;
+  /** The number of snapshots of each broker that a restore reads. */
+  static final int PER_BROKER = 3;
 
-  private final List<Snapshot> snapshots = new ArrayList<>();
+  private final List<Snapshot> snapshots;
   private final Map<String, Manifest> manifests = new HashMap<>();
   private final Map<String, BackupException> unreadable = new LinkedHashMap<>();
   private final Instant before;
@@ -40,9 +41,7 @@ final class RecentBackups {
       throws BackupException {
     this.before = before;
     this.source = source;
-    List<Snapshot> ofCluster = all.stream()
-        .filter(snapshot -> snapshot.clusterTag().equals(clusterTag))
-        .collect(Collectors.toList());
+    List<Snapshot> ofCluster = Snapshot.withTag(all, clusterTag);
     Set<String> otherTags = all.stream()
         .filter(snapshot -> !snapshot.isMarker())
         .map(Snapshot::clusterTag)
@@ -53,13 +52,9 @@ final class RecentBackups {
           + (otherTags.isEmpty() ? "." : ". Set restore.from to one of " + otherTags + "."));
     }
     newestOfAll = ofCluster.get(0).restorePoint();
-    Map<String, Integer> counts = new HashMap<>();
-    for (Snapshot snapshot : ofCluster) {
-      if (!snapshot.restorePoint().isAfter(before)
-          && counts.merge(snapshot.broker(), 1, Integer::sum) <= MAX_MISSED_BACKUPS + 1) {
-        snapshots.add(snapshot);
-      }
-    }
+    List<Snapshot> eligible = new ArrayList<>(ofCluster);
+    eligible.removeIf(snapshot -> snapshot.restorePoint().isAfter(before));
+    snapshots = Snapshot.newestOfEachBroker(eligible, PER_BROKER);
     if (snapshots.isEmpty()) {
       throw new BackupException("There is no backup before " + before + ". Set restore.before to "
           + ofCluster.get(ofCluster.size() - 1).restorePoint() + " or later"
@@ -120,7 +115,7 @@ final class RecentBackups {
         .collect(Collectors.groupingBy(Snapshot::broker, Collectors.counting()))
         .values()
         .stream()
-        .anyMatch(newer -> newer > MAX_MISSED_BACKUPS);
+        .anyMatch(newer -> newer >= PER_BROKER);
   }
 
   /** Returns whether a snapshot is much older than the user expects from the requested time. */

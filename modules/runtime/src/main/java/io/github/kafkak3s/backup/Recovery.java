@@ -1,10 +1,11 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.provision.BackupLedger;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -12,12 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 final class Recovery {
   static final String RESTORE_ID = "automatic";
 
-  private static final String RESTORE_POINT_KEY = "v1/recover";
-
-  /**
-   * How long to wait for the brokers. The pod blocks the deletion of the first broker's PVC, so it
-   * must not wait for a broker whose disk is being replaced.
-   */
+  /** How long to wait for the brokers. The next run starts a few minutes later. */
   private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(90);
 
   private final Admin admin;
@@ -33,33 +29,52 @@ final class Recovery {
   }
 
   void run() throws IOException, ExecutionException, InterruptedException {
-    if (settings.awaitedRestoreId().isPresent()) {
-      report.log("Nothing to do, because kafka.yaml declares a restore of all topics.");
+    try {
+      Requests.awaitBrokers(admin, settings, BROKER_TIMEOUT, report);
+    } catch (BackupException timeout) {
+      report.log("Not all brokers are running. The next run tries again.");
       return;
     }
-    Instant deadline = Instant.now().plus(BROKER_TIMEOUT);
-    while (Requests.countBrokers(admin) < settings.brokerCount()) {
-      if (Instant.now().isAfter(deadline)) {
-        report.log("Not all brokers are running. The next run tries again.");
-        return;
+    BackupLedger ledger = Requests.openLedger(admin, settings, report);
+    History history =
+        new History(admin, settings, ledger, new Restic(settings, List.of(), report), report);
+    Optional<Snapshot> predecessor;
+    try {
+      predecessor = history.findPredecessor(history.openRepository());
+    } catch (IOException e) {
+      if (!ledger.hasOwnHistory() || !ledger.hasBackups()) {
+        throw e;
       }
-      Thread.sleep(Requests.POLL_MILLIS);
+      // The backups of a running cluster report this error.
+      skip("The repository was not checked. " + e.getMessage());
+      return;
     }
-    try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
-      Restic restic = new Restic(settings, List.of(), report);
-      Optional<Snapshot> predecessor =
-          new History(admin, settings, ledger, restic, report).findPredecessor();
-      if (predecessor.isEmpty()) {
-        report.discardUnlessProtected();
-        report.log("Nothing to do, because the repository has no backups of a lost cluster.");
-        return;
-      }
-      // Keep the restore point of the first attempt, so that all topics come from one moment.
-      if (ledger.get(RESTORE_POINT_KEY).isEmpty()) {
-        ledger.write(RESTORE_POINT_KEY, predecessor.get().restorePoint().toString());
-      }
-      Instant point = Instant.parse(ledger.get(RESTORE_POINT_KEY).orElseThrow());
-      new Restore(admin, settings.forAutomaticRestore(point), ledger, disks, report).run();
+    Set<String> completed = new RestoreProgress(ledger, settings).completedRestores();
+    if (predecessor.isEmpty()) {
+      skip("Nothing to do, because the repository has no backups of a lost cluster.");
+      return;
     }
+    if (settings.awaitedRestoreId().filter(id -> !completed.contains(id)).isPresent()) {
+      skip("Nothing to do, because kafka.yaml declares a restore of all topics.");
+      return;
+    }
+    if (!predecessor.get().clusterTag().equals(settings.clusterTag())) {
+      // Only the user knows whether these are the records of another environment.
+      throw new BackupException(
+          FailureKind.PREDECESSOR, history.describePredecessor(predecessor.get()));
+    }
+    report.put(Report.COMPLETED_RESTORES, String.join(" ", completed));
+    new Restore(
+            admin,
+            settings.forAutomaticRestore(predecessor.get().restorePoint()),
+            ledger,
+            disks,
+            report)
+        .run();
+  }
+
+  private void skip(String message) throws IOException {
+    report.discardUnlessProtected();
+    report.log(message);
   }
 }

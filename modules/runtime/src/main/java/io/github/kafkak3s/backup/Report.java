@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  * broker's PVC.
  */
 final class Report {
+  /** The ids of the restores that were complete before an automatic restore. */
+  static final String COMPLETED_RESTORES = "completedRestores";
+
   private static final String RESTORE_POINTS = "restorePoints";
   private static final String SUCCEEDED = "succeeded";
 
@@ -50,12 +53,21 @@ final class Report {
     if (previous.has(RESTORE_POINTS)) {
       fields.put(RESTORE_POINTS, previous.getString(RESTORE_POINTS));
     }
-    String idInFile = previous.getString("restoreId");
-    // The automatic restore starts every few minutes, and usually finds nothing to do.
-    isProtected = idInFile.equals(restoreId)
-        ? !restoreId.isEmpty() && previous.getString("state").equals(SUCCEEDED)
-        : !idInFile.isEmpty() && restoreId.equals(Recovery.RESTORE_ID);
+    isProtected = !restoreId.isEmpty() && outranks(previous, restoreId);
     fields.put("restoreId", restoreId);
+  }
+
+  private static boolean outranks(PropertyTree previous, String restoreId) {
+    String idInFile = previous.getString("restoreId");
+    if (idInFile.equals(restoreId)) {
+      return previous.getString("state").equals(SUCCEEDED);
+    }
+    // The automatic restore starts every few minutes, and usually finds nothing to do. So does the
+    // Job of a restore that was left in kafka.yaml.
+    if (restoreId.equals(Recovery.RESTORE_ID)) {
+      return !idInFile.isEmpty();
+    }
+    return List.of(previous.getString(COMPLETED_RESTORES).split(" ", -1)).contains(restoreId);
   }
 
   private Report(Path file, boolean isTerminationLog, PrintStream out) {

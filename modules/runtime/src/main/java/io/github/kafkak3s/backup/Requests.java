@@ -1,19 +1,23 @@
 package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.program.FatalErrors;
+import io.github.kafkak3s.provision.BackupLedger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -22,6 +26,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 /** The Admin API requests that backups and restores share. */
 final class Requests {
   static final long POLL_MILLIS = 500;
+  static final Duration BROKER_TIMEOUT = Duration.ofMinutes(5);
 
   private static final int MAX_ATTEMPTS = 120;
 
@@ -74,27 +79,60 @@ final class Requests {
     }
   }
 
-  /** Returns the number of running brokers, or 0 if no broker answers. */
-  static int countBrokers(Admin admin) throws ExecutionException, InterruptedException {
+  /** Returns the ids of the running brokers, or an empty set if no broker answers. */
+  static Set<Integer> runningBrokers(Admin admin) throws ExecutionException, InterruptedException {
     try {
-      return admin.describeCluster().nodes().get().size();
+      return admin.describeCluster().nodes().get().stream()
+          .map(Node::id)
+          .collect(Collectors.toSet());
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RetriableException) {
-        return 0;
+        return Set.of();
       }
       throw e;
     }
   }
 
-  static void awaitBrokers(Admin admin, int count, Report report)
-      throws ExecutionException, InterruptedException {
-    while (countBrokers(admin) < count) {
+  /**
+   * Waits for the brokers that are not being drained. The wait is limited, because the pod blocks
+   * the deletion of the first broker's PVC, which a repair may need.
+   */
+  static void awaitBrokers(Admin admin, Settings settings, Duration timeout, Report report)
+      throws BackupException, ExecutionException, InterruptedException {
+    Set<Integer> draining = settings.drainingBrokers();
+    int count = Math.max(1, settings.brokerCount() - draining.size());
+    Instant deadline = Instant.now().plus(timeout);
+    while (runningBrokers(admin).stream().filter(id -> !draining.contains(id)).count() < count) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new BackupException(
+            "Not all brokers are running. Repair the missing brokers, and run this Job again.");
+      }
       report.markWaiting(
           count == 1
               ? "Waiting until a broker is running."
               : "Waiting until all " + count + " brokers are running.");
       Thread.sleep(POLL_MILLIS);
     }
+  }
+
+  /** Reads the ledger. On a new cluster, first waits for the brokers and creates its topic. */
+  static BackupLedger openLedger(Admin admin, Settings settings, Report report)
+      throws BackupException, ExecutionException, InterruptedException {
+    if (runningBrokers(admin).isEmpty()
+        || !admin.listTopics().names().get().contains(BackupLedger.TOPIC)) {
+      awaitBrokers(admin, settings, BROKER_TIMEOUT, report);
+      BackupLedger.createTopic(admin);
+    }
+    BackupLedger ledger = new BackupLedger(settings.clientConfig());
+    return retry(() -> {
+      ledger.refresh(admin);
+      return ledger;
+    });
+  }
+
+  static Map<String, TopicDescription> describeAllTopics(Admin admin)
+      throws ExecutionException, InterruptedException {
+    return retry(() -> describeTopics(admin, admin.listTopics().names().get()));
   }
 
   static Map<String, TopicDescription> describeTopics(Admin admin, Collection<String> topics)

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ final class Restic {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private static final int MAX_ERROR_LINES = 3;
+  private static final int MAX_IDS_PER_COMMAND = 1_000;
 
   private final Settings settings;
   private final List<Disk> disks;
@@ -59,29 +62,47 @@ final class Restic {
     this.lockTimeout = lockTimeout;
   }
 
-  /** Returns whether the repository exists. Fails if it is unreachable or the password is wrong. */
-  boolean repositoryExists() throws IOException, InterruptedException {
-    Result result = execute(List.of("cat", "config", "--no-lock"), CONNECT_TIMEOUT);
+  /**
+   * Returns the repository's id, or empty if the storage answers "not found". Fails if the storage
+   * is unreachable or the password is wrong.
+   */
+  Optional<String> repositoryId() throws IOException, InterruptedException {
+    Result result = execute(List.of("cat", "config", "--json", "--no-lock"), CONNECT_TIMEOUT);
     if (result.exitCode == EXIT_NO_REPOSITORY) {
-      return false;
+      return Optional.empty();
     }
-    result.requireSuccess();
-    return true;
+    JsonNode id = new ObjectMapper().readTree(result.requireSuccess()).path("id");
+    if (!id.isTextual()) {
+      throw new IOException("restic did not print the id of the repository.");
+    }
+    return Optional.of(id.asText());
   }
 
-  void createRepository() throws IOException, InterruptedException {
+  /** Returns the id of the repository, which must exist. */
+  String requireRepository() throws IOException, InterruptedException {
+    return repositoryId()
+        .orElseThrow(() -> new BackupException(
+            FailureKind.REPOSITORY,
+            "There is no repository at " + settings.repositoryName()
+                + ". Check backup.repository and its storage."));
+  }
+
+  /** Creates the repository, and returns its id. */
+  String createRepository() throws IOException, InterruptedException {
     execute(List.of("init"), CONNECT_TIMEOUT).requireSuccess();
+    return requireRepository();
   }
 
   /**
    * Saves directories as one snapshot, and returns restic's summary.
    *
+   * @param labels the tags besides the cluster's tag, as {@code name=value}
    * @param parent the snapshot whose unchanged files are not read again. restic would choose it by
    *     host name and path, which the clusters in a shared repository have in common.
    */
   String backup(
       String broker,
-      String history,
+      List<String> labels,
       Instant time,
       Optional<Snapshot> parent,
       List<Path> directories)
@@ -92,7 +113,7 @@ final class Restic {
         "backup",
         "--ignore-ctime",
         "--host=" + broker,
-        "--tag=" + settings.clusterTag() + "," + Snapshot.HISTORY_LABEL + "=" + history,
+        "--tag=" + settings.clusterTag() + "," + String.join(",", labels),
         "--time=" + TIME_FORMAT.format(time),
         parent.map(each -> "--parent=" + each.id()).orElse("--force")));
     directories.forEach(directory -> arguments.add(directory.toString()));
@@ -118,8 +139,7 @@ final class Restic {
 
   /** Reads the manifest of a snapshot. Throws a {@link BackupException} if it is damaged. */
   Manifest readManifest(Snapshot snapshot) throws IOException, InterruptedException {
-    Result result =
-        execute(List.of("dump", "--no-lock", snapshot.id(), snapshot.manifestPath()), NO_TIMEOUT);
+    Result result = read(List.of("dump", snapshot.id(), snapshot.manifestPath()));
     if (isDamage(result)) {
       throw new BackupException(
           FailureKind.DAMAGE,
@@ -139,9 +159,9 @@ final class Restic {
   boolean restore(String source, Collection<String> directories, Path target)
       throws IOException, InterruptedException {
     List<String> arguments =
-        new ArrayList<>(List.of("restore", "--no-lock", source, "--target", target.toString()));
+        new ArrayList<>(List.of("restore", source, "--target", target.toString()));
     directories.forEach(directory -> arguments.add("--include=/" + directory));
-    Result result = execute(arguments, NO_TIMEOUT);
+    Result result = read(arguments);
     if (isDamage(result)) {
       report.log("restic could not download everything: " + result.errors);
       return false;
@@ -150,16 +170,14 @@ final class Restic {
     return true;
   }
 
-  /** Deletes the given snapshots and this cluster's expired snapshots, and frees their space. */
+  /** Deletes the given snapshots, and frees their space. */
   void forgetAndPrune(List<String> snapshotIds) throws IOException, InterruptedException {
-    if (!snapshotIds.isEmpty()) {
+    for (int from = 0; from < snapshotIds.size(); from += MAX_IDS_PER_COMMAND) {
       List<String> arguments = new ArrayList<>(List.of("forget", "--quiet"));
-      arguments.addAll(snapshotIds);
+      arguments.addAll(
+          snapshotIds.subList(from, Math.min(snapshotIds.size(), from + MAX_IDS_PER_COMMAND)));
       executeWithLock(arguments).requireSuccess();
     }
-    String keep = "--keep-within=" + settings.retention().toHours() + "h";
-    String tag = "--tag=" + settings.clusterTag();
-    executeWithLock(List.of("forget", "--quiet", tag, "--group-by=host", keep)).requireSuccess();
     executeWithLock(List.of("prune", "--quiet")).requireSuccess();
   }
 
@@ -170,13 +188,7 @@ final class Restic {
    * @param part the part to read, as {@code <number>/<count>}
    */
   Optional<String> check(String part) throws IOException, InterruptedException {
-    String subset = "--read-data-subset=" + part;
-    // A lock would block all backups while the data is read. Take it only to confirm an error,
-    // which a concurrent prune can also cause.
-    if (execute(List.of("check", "--no-lock", subset), NO_TIMEOUT).exitCode == 0) {
-      return Optional.empty();
-    }
-    Result result = executeWithLock(List.of("check", subset));
+    Result result = read(List.of("check", "--read-data-subset=" + part));
     if (isDamage(result)) {
       return Optional.of(result.errors);
     }
@@ -189,7 +201,18 @@ final class Restic {
    * restic has the same exit code for damage and for network errors.
    */
   private boolean isDamage(Result result) throws IOException, InterruptedException {
-    return result.exitCode == EXIT_FAILED && repositoryExists();
+    return result.exitCode == EXIT_FAILED && repositoryId().isPresent();
+  }
+
+  /**
+   * Runs a command that reads data. A lock would block other Jobs and needs write access, so it is
+   * taken only to confirm an error, which a concurrent prune can also cause.
+   */
+  private Result read(List<String> arguments) throws IOException, InterruptedException {
+    List<String> withoutLock = new ArrayList<>(arguments);
+    withoutLock.add("--no-lock");
+    Result result = execute(withoutLock, NO_TIMEOUT);
+    return result.exitCode == EXIT_FAILED ? executeWithLock(arguments) : result;
   }
 
   private Result executeWithLock(List<String> arguments) throws IOException, InterruptedException {

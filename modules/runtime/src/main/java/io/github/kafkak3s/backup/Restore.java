@@ -3,6 +3,7 @@ package io.github.kafkak3s.backup;
 import io.github.kafkak3s.backup.Comparison.Outcome;
 import io.github.kafkak3s.backup.Comparison.Row;
 import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,19 +16,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 
 /**
  * Restores topics into a running cluster, and compares the result with the backup. Each step is
- * recorded in the {@link Ledger} topic, so an interrupted restore resumes and a repeated restore
- * changes nothing.
+ * recorded in the {@link BackupLedger} topic, so an interrupted restore resumes and a repeated
+ * restore changes nothing.
  */
 final class Restore {
+  private static final String ALREADY_RUN =
+      "This restore has already run. To repeat it, change restore.before.";
+
   private final Admin admin;
   private final Settings settings;
-  private final Ledger ledger;
+  private final BackupLedger ledger;
   private final List<Disk> disks;
   private final Report report;
   private final Restic restic;
@@ -41,7 +46,7 @@ final class Restore {
   /** The topics to load, each with the number of partitions that an earlier attempt has created. */
   private final Map<TopicToRestore, Integer> toLoad = new LinkedHashMap<>();
 
-  Restore(Admin admin, Settings settings, Ledger ledger, List<Disk> disks, Report report) {
+  Restore(Admin admin, Settings settings, BackupLedger ledger, List<Disk> disks, Report report) {
     this.admin = admin;
     this.settings = settings;
     this.ledger = ledger;
@@ -56,16 +61,22 @@ final class Restore {
   /** Runs the restore and reports its success. */
   void run() throws IOException, ExecutionException, InterruptedException {
     if (progress.isComplete()) {
-      report.markSucceeded("This restore has already run. To repeat it, change restore.before.");
+      report.markSucceeded(ALREADY_RUN);
       return;
     }
     report.reopen();
-    Requests.awaitBrokers(admin, settings.brokerCount(), report);
-    RecentBackups backups = findBackups();
+    String repository = restic.requireRepository();
+    List<Snapshot> snapshots = restic.listSnapshots();
+    progress.inheritCompletedRestores(snapshots);
+    if (progress.isComplete()) {
+      report.markSucceeded(ALREADY_RUN);
+      return;
+    }
+    RecentBackups backups = findBackups(snapshots);
+    Requests.awaitBrokers(admin, settings, Requests.BROKER_TIMEOUT, report);
     RestorePlan plan = new RestorePlan(backups, settings.topicsToRestore().keySet());
     report.put("restoredTo", plan.moment().restorePoint());
-    Map<String, TopicDescription> live = Requests.retry(
-        () -> Requests.describeTopics(admin, admin.listTopics().names().get()));
+    Map<String, TopicDescription> live = Requests.describeAllTopics(admin);
     Map<String, Integer> counts = new HashMap<>();
     live.forEach((name, topic) -> counts.put(name, topic.partitions().size()));
     PartitionAdoption.deleteOrphanedDirectories(disks, counts);
@@ -79,32 +90,26 @@ final class Restore {
 
     compare(plan);
     warnAboutMoment(plan, backups);
-    requireSuccess();
-    progress.markComplete(restoresAll);
+    requireSuccess(backups);
     if (restoresAll) {
-      report.put("verdict", BackupLedger.OWN_HISTORY);
+      new History(admin, settings, ledger, restic, report)
+          .adopt(repository, plan.moment().history());
     }
+    progress.markComplete();
     report.markSucceeded(
         report.hasWarnings()
             ? "The restore is complete, with warnings."
             : "The restore is complete.");
   }
 
-  private RecentBackups findBackups() throws IOException, InterruptedException {
+  private RecentBackups findBackups(List<Snapshot> snapshots) throws BackupException {
     Instant before = settings.restoreBefore();
     if (before.isAfter(Instant.now())) {
       // Reject a future time, because a retry could then select newer snapshots.
       throw new BackupException(
           "restore.before is in the future: " + before + ". Set it to a past time, in UTC.");
     }
-    if (!restic.repositoryExists()) {
-      throw new BackupException(
-          FailureKind.REPOSITORY,
-          "There is no repository at " + settings.repository()
-              + ". Check the repository in kafka.yaml.");
-    }
-    return new RecentBackups(
-        restic.listSnapshots(), settings.clusterTag(), before, restic::readManifest);
+    return new RecentBackups(snapshots, settings.clusterTag(), before, restic::readManifest);
   }
 
   /** Returns a map from each topic's name in the backup to the name to restore it under. */
@@ -144,18 +149,9 @@ final class Restore {
 
   /** Returns the outcome that a topic will have, and schedules it for loading if necessary. */
   private Outcome classify(TopicToRestore topic, Optional<TopicDescription> live)
-      throws BackupException, ExecutionException, InterruptedException {
+      throws IOException, ExecutionException, InterruptedException {
     if (restoresAll && settings.isDeclaredAbsent(topic.name())) {
       return Outcome.SKIPPED;
-    }
-    int count = live.map(each -> each.partitions().size()).orElse(0);
-    if (live.isPresent() && progress.hasStarted(topic)) {
-      if (!progress.isDone(topic)) {
-        toLoad.put(topic, Math.min(count, topic.partitions().size()));
-      } else if (count < topic.partitions().size()) {
-        throw topicExists(topic);
-      }
-      return Outcome.RESTORED;
     }
     if (live.isPresent()) {
       Optional<Outcome> outcome = classifyExisting(topic, live.get());
@@ -165,54 +161,123 @@ final class Restore {
     }
     topic.requireWaivers();
     if (live.isPresent()) {
-      deleteEmptyTopic(topic.name());
+      deleteEmptyTopic(live.get());
     }
     toLoad.put(topic, 0);
     return Outcome.RESTORED;
   }
 
   /**
-   * Decides about a topic that exists. Only a restore of all topics accepts it: if an earlier
-   * restore has created it, or if it was never lost. Returns empty if the topic is to be replaced.
+   * Decides about a topic that exists. It is accepted if a restore has created it. A restore of all
+   * topics also accepts a topic that was never lost. Returns empty if the topic is to be replaced.
    */
   private Optional<Outcome> classifyExisting(TopicToRestore topic, TopicDescription live)
-      throws BackupException, ExecutionException, InterruptedException {
-    if (!restoresAll) {
+      throws IOException, ExecutionException, InterruptedException {
+    String id = live.topicId().toString();
+    boolean isMarked =
+        new PartitionAdoption(admin, disks).isMarked(topic.partitions().get(0));
+    Optional<RestoredTopic> earlier = progress
+        .find(topic, id, isMarked)
+        // A backup of the restored topic itself supersedes its entry.
+        .filter(each -> !each.isDone() || !id.equals(topic.backedUpTopic().id()));
+    if (earlier.isEmpty() && !restoresAll) {
       throw topicExists(topic);
     }
-    List<TopicPartition> partitions = new ArrayList<>();
-    live.partitions()
-        .forEach(each -> partitions.add(new TopicPartition(live.name(), each.partition())));
-    Map<TopicPartition, Long> ends = Requests.endOffsets(admin, partitions);
-    long endOffsetSum = ends.values().stream().mapToLong(Long::longValue).sum();
-    String id = live.topicId().toString();
-    if (partitions.containsAll(topic.partitions()) && progress.takeOver(id, endOffsetSum)) {
-      if (retention.isSuspended(topic)) {
-        retention.resume(List.of(topic));
-      }
-      report.addWarning("Topic " + topic.name() + " keeps the records of the previous attempt.");
+    // The id alone proves nothing, because a topic keeps its id when its disks are lost.
+    List<Long> ends = endOffsetsOf(live);
+    if (earlier
+        .filter(each -> !each.isDone() || EarlierRestore.reaches(ends, each.endOffsets()))
+        .isPresent()) {
+      continueEarlierRestore(topic, earlier.get(), ends.size());
       return Optional.of(Outcome.RESTORED);
     }
-    // The id alone proves nothing, because a topic keeps its id when its disks are lost.
-    if (id.equals(topic.backedUpTopic().id())
-        && topic.partitions().stream()
-            .allMatch(each -> ends.getOrDefault(each, -1L) >= topic.endOffset(each))) {
+    if (restoresAll
+        && id.equals(topic.backedUpTopic().id())
+        && EarlierRestore.reaches(ends, topic.toLedgerEntry().endOffsets())) {
       report.log("Topic " + topic.name() + " still exists and is left unchanged.");
       return Optional.of(Outcome.KEPT);
     }
-    if (endOffsetSum == 0 && settings.isAutomaticRestore()) {
+    if (settings.isAutomaticRestore() && ends.stream().allMatch(end -> end == 0)) {
       return Optional.empty();
     }
     throw topicExists(topic);
   }
 
+  private List<Long> endOffsetsOf(TopicDescription topic)
+      throws ExecutionException, InterruptedException {
+    List<TopicPartition> partitions = IntStream.range(0, topic.partitions().size())
+        .mapToObj(number -> new TopicPartition(topic.name(), number))
+        .collect(Collectors.toList());
+    Map<TopicPartition, Long> ends = Requests.retry(() -> Requests.endOffsets(admin, partitions));
+    return partitions.stream().map(ends::get).collect(Collectors.toList());
+  }
+
+  private void continueEarlierRestore(
+      TopicToRestore topic, RestoredTopic earlier, int partitionCount)
+      throws BackupException, ExecutionException, InterruptedException {
+    EarlierRestore relation = EarlierRestore.compare(earlier, topic.toLedgerEntry());
+    if (relation == EarlierRestore.CONFLICTING) {
+      throw restoredFromOtherBackup(earlier);
+    }
+    if (relation == EarlierRestore.RESUMABLE) {
+      toLoad.put(topic, Math.min(partitionCount, topic.partitions().size()));
+      return;
+    }
+    if (relation == EarlierRestore.LATER) {
+      acceptLaterMoment(topic, earlier);
+    }
+    if (retention.isSuspended(topic) && !settings.isAutomaticRestore()) {
+      retention.resume(List.of(topic));
+    }
+    report.log("Topic " + topic.name() + " is already restored.");
+    if (!earlier.endOffsets().equals(topic.toLedgerEntry().endOffsets())) {
+      report.addWarning(
+          "Topic " + topic.name()
+              + " also has records from after the restore point, because an earlier restore has loaded them.");
+    }
+  }
+
+  /**
+   * Rewinds the groups of a topic that a failed restore has loaded, so that no input counts as
+   * consumed whose output is missing. The topic of a completed restore may be in use.
+   */
+  private void acceptLaterMoment(TopicToRestore topic, RestoredTopic earlier)
+      throws BackupException, ExecutionException, InterruptedException {
+    if (ledger.get(BackupLedger.restoreKey(earlier.restoreId())).isPresent()
+        || !topic.name().equals(topic.savedName())) {
+      if (earlier.moment().isAfter(settings.restoreBefore())) {
+        throw restoredFromOtherBackup(earlier);
+      }
+      warnAboutDifferentTimes(
+          topic.backupTime() + ", " + earlier.moment() + " (topic " + topic.name() + ")");
+      return;
+    }
+    Set<String> active = Requests.retry(() -> new Groups(admin).rewind(topic));
+    if (!active.isEmpty()) {
+      throw new BackupException(
+          "Its group offsets must go back to the restore point. Stop the consumers of these groups: "
+              + String.join(", ", active) + ".");
+    }
+    progress.save(Map.of(topic, earlier.withMoment(topic.toLedgerEntry().moment())));
+  }
+
   /** Deletes a topic that has never had a record, and waits until the broker has released it. */
-  private void deleteEmptyTopic(String name) throws ExecutionException, InterruptedException {
-    report.log("Replacing topic " + name + ", which has never had a record.");
-    admin.deleteTopics(List.of(name)).all().get();
-    while (admin.listTopics().names().get().contains(name)) {
+  private void deleteEmptyTopic(TopicDescription topic)
+      throws ExecutionException, InterruptedException {
+    report.log("Replacing topic " + topic.name() + ", which has never had a record.");
+    admin.deleteTopics(List.of(topic.name())).all().get();
+    // Compare the id, because a client may create the topic again at once.
+    while (admin.listTopics().listings().get().stream()
+        .anyMatch(each -> each.topicId().equals(topic.topicId()))) {
       Thread.sleep(Requests.POLL_MILLIS);
     }
+  }
+
+  private static BackupException restoredFromOtherBackup(RestoredTopic earlier) {
+    return new BackupException(
+        FailureKind.TOPIC_EXISTS,
+        "An earlier restore has created the topic from another backup, of " + earlier.moment()
+            + ", and a restore never overwrites a topic. Delete it first, or set another name in restore.topics with \"as\".");
   }
 
   private static BackupException topicExists(TopicToRestore topic) {
@@ -259,11 +324,8 @@ final class Restore {
         .flatMap(topic -> topic.moments().stream())
         .collect(Collectors.toSet());
     if (moments.size() > 1) {
-      report.addWarning("The partitions come from backups of different times: "
-          + moments.stream().map(Snapshot::toString).sorted().collect(Collectors.joining(", "))
-          + ". Input may count as consumed although its output is missing, and a transaction may be"
-          + " missing from a partition. Reset the offsets of groups that write to other topics to"
-          + " the earliest of these times.");
+      warnAboutDifferentTimes(
+          moments.stream().map(Snapshot::toString).sorted().collect(Collectors.joining(", ")));
     }
     if (point.plus(RestorePlan.ROUND).isBefore(plan.newest().restorePoint())) {
       report.addWarning("The topics go back to " + point + ", because the later backups, up to "
@@ -280,11 +342,25 @@ final class Restore {
     }
   }
 
-  private void requireSuccess() throws BackupException {
+  private void warnAboutDifferentTimes(String times) {
+    report.addWarning("The partitions come from backups of different times: " + times
+        + ". Input may count as consumed although its output is missing, and a transaction may be"
+        + " missing from a partition. Reset the offsets of groups that write to other topics to"
+        + " the earliest of these times.");
+  }
+
+  private void requireSuccess(RecentBackups backups) throws BackupException {
     if (!failures.isEmpty()) {
       List<String> lines = new ArrayList<>();
       failures.forEach(
           (name, cause) -> lines.add("Topic " + name + " is not restored. " + cause.getMessage()));
+      if (restoresAll
+          && ledger.get(BackupLedger.HISTORY_KEY).isPresent()
+          && !ledger.hasOwnHistory()) {
+        lines.add(
+            "To keep the topics as they are and abandon the missing records, set backup.startOver to "
+                + backups.lastRestorePoint() + ", and remove restore if kafka.yaml has it.");
+      }
       throw new BackupException(
           failures.values().iterator().next().kind(), String.join("\n", lines));
     }

@@ -2,95 +2,113 @@ package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.backup.Settings.Waiver;
 import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
 
-/** The ledger entries with which an interrupted restore resumes. */
+/**
+ * The ledger entries with which a restore resumes. Besides a {@link RestoredTopic} for each topic,
+ * these are:
+ *
+ * <ul>
+ *   <li>{@code v1/failed/<id>/<name>}: a failure that another download would only repeat
+ *   <li>{@code v1/damaged/<name>/<partition>}: the offsets that a restore had to leave out
+ * </ul>
+ */
 final class RestoreProgress {
-  /**
-   * The state of a topic from just before its creation. Every state other than {@link #DONE} has
-   * this meaning, including {@code replicating} of the first release.
-   */
-  private static final String CREATING = "creating";
+  /** Earlier releases stored {@code <restore id> <sum of end offsets>} under each topic's id. */
+  static final String RELEASED_TOPIC_PREFIX = "v1/restored/";
 
   private static final String DONE = "done";
 
-  private final Ledger ledger;
+  private final BackupLedger ledger;
   private final Settings settings;
   private final String restoreKey;
 
-  RestoreProgress(Ledger ledger, Settings settings) {
+  RestoreProgress(BackupLedger ledger, Settings settings) {
     this.ledger = ledger;
     this.settings = settings;
     this.restoreKey = BackupLedger.restoreKey(settings.restoreId());
   }
 
+  /** An automatic restore is never complete in this sense, because the verdict starts it. */
   boolean isComplete() {
-    return ledger.get(restoreKey).isPresent();
+    return completedRestores().contains(settings.restoreId());
   }
 
-  /**
-   * Records that the restore is complete.
-   *
-   * @param continuesHistory whether the cluster now has all topics of its predecessor
-   */
-  void markComplete(boolean continuesHistory) throws ExecutionException, InterruptedException {
-    Map<String, String> entries = new LinkedHashMap<>();
-    if (continuesHistory) {
-      entries.put(BackupLedger.HISTORY_KEY, BackupLedger.OWN_HISTORY);
-    }
-    entries.put(restoreKey, DONE);
-    ledger.write(entries);
+  void markComplete() throws ExecutionException, InterruptedException {
+    ledger.write(restoreKey, DONE);
   }
 
-  boolean hasStarted(TopicToRestore topic) {
-    return ledger.get(keyOf(topic)).isPresent();
+  /** Returns the ids of the restores from kafka.yaml that must not run again. */
+  Set<String> completedRestores() {
+    Set<String> ids = ledger.entriesBelow(BackupLedger.restoreKey("")).keySet();
+    ids.removeIf(id -> id.contains("/") || id.equals(Recovery.RESTORE_ID));
+    return ids;
   }
 
-  boolean isDone(TopicToRestore topic) {
-    return ledger.get(keyOf(topic)).equals(Optional.of(DONE));
-  }
-
-  /** Returns the entry that must be written before a topic is created. */
-  Map<String, String> startEntry(TopicToRestore topic) {
-    return Map.of(keyOf(topic), CREATING);
-  }
-
-  /** Records that topics are restored, given their ids. */
-  void markDone(Map<TopicToRestore, String> ids) throws ExecutionException, InterruptedException {
-    Map<String, String> entries = new LinkedHashMap<>();
-    ids.forEach((topic, id) -> {
-      long endOffsetSum =
-          topic.partitions().stream().mapToLong(topic::endOffset).sum();
-      entries.put(Ledger.restoredTopicKey(id), settings.restoreId() + " " + endOffsetSum);
-      entries.put(keyOf(topic), DONE);
-    });
-    ledger.write(entries);
-  }
-
-  /**
-   * If an earlier restore created a topic and the topic still has those records, assigns it to this
-   * restore and returns true. The earlier restore must be unfinished, unless this one is automatic.
-   */
-  boolean takeOver(String topicId, long endOffsetSum)
+  /** Copies the completed restores from the cluster's snapshots, which outlive the ledger. */
+  void inheritCompletedRestores(List<Snapshot> all)
       throws ExecutionException, InterruptedException {
-    String key = Ledger.restoredTopicKey(topicId);
-    Optional<String[]> entry = ledger.get(key).map(value -> value.split(" ", 2));
-    if (entry.isEmpty() || endOffsetSum < Long.parseLong(entry.get()[1])) {
-      return false;
+    Map<String, String> entries = new HashMap<>();
+    for (Snapshot snapshot : Snapshot.withTag(all, settings.ownClusterTag())) {
+      snapshot
+          .labels(Snapshot.RESTORED_LABEL)
+          .forEach(id -> entries.put(BackupLedger.restoreKey(id), DONE));
     }
-    if (ledger.get(BackupLedger.restoreKey(entry.get()[0])).isPresent()
-        && !settings.isAutomaticRestore()) {
-      return false;
+    entries.keySet().removeIf(key -> ledger.get(key).isPresent());
+    ledger.write(entries);
+  }
+
+  Set<String> restoredTopicIds() {
+    Set<String> ids = new HashSet<>(ledger.entriesBelow(RELEASED_TOPIC_PREFIX).keySet());
+    for (String name : ledger.entriesBelow(RestoredTopic.key("")).keySet()) {
+      RestoredTopic.find(ledger, name).flatMap(RestoredTopic::topicId).ifPresent(ids::add);
     }
-    ledger.write(key, settings.restoreId() + " " + entry.get()[1]);
-    return true;
+    return ids;
+  }
+
+  /**
+   * Returns the entry of an existing topic, if a restore has created the topic with this id.
+   *
+   * @param isMarked whether the first partition has a restore's marker file, which is the evidence
+   *     until the id is recorded
+   */
+  Optional<RestoredTopic> find(TopicToRestore topic, String topicId, boolean isMarked) {
+    return RestoredTopic.find(ledger, topic.name())
+        .or(() -> findEntryOfEarlierRelease(topic, topicId))
+        .filter(entry -> entry.topicId().map(topicId::equals).orElse(isMarked));
+  }
+
+  private Optional<RestoredTopic> findEntryOfEarlierRelease(TopicToRestore topic, String topicId) {
+    RestoredTopic entry = topic.toLedgerEntry().withTopicId(topicId);
+    long sum = entry.endOffsets().stream().mapToLong(Long::longValue).sum();
+    if (ledger
+        .get(RELEASED_TOPIC_PREFIX + topicId)
+        .filter(value -> value.endsWith(" " + sum))
+        .isPresent()) {
+      return Optional.of(entry.asDone());
+    }
+    return ledger
+        .get(restoreKey + "/" + topic.name())
+        .filter(state -> !state.equals(DONE))
+        .map(state -> entry);
+  }
+
+  void save(Map<TopicToRestore, RestoredTopic> topics)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> entries = new HashMap<>();
+    topics.forEach(
+        (topic, entry) -> entries.put(RestoredTopic.key(topic.name()), entry.toLedgerValue()));
+    ledger.write(entries);
   }
 
   /** Returns the damage that an earlier attempt has found in the same snapshots. */
@@ -128,7 +146,8 @@ final class RestoreProgress {
       RebuiltLog log = incomplete.get(partition);
       if (log != null) {
         entries.put(missingKey(partition), log.missingOffsets() + " " + log.missingRange());
-      } else if (ledger.get(missingKey(partition)).isPresent()) {
+      } else if (findMissing(partition).isPresent()) {
+        entries.put(releasedMissingKey(partition), null);
         entries.put(missingKey(partition), null);
       }
     }
@@ -136,25 +155,28 @@ final class RestoreProgress {
   }
 
   long missingOffsets(TopicPartition partition) {
-    return ledger
-        .get(missingKey(partition))
+    return findMissing(partition)
         .map(value -> Long.parseLong(value.split(" ", 2)[0]))
         .orElse(0L);
   }
 
   Optional<String> missingRange(TopicPartition partition) {
-    return ledger.get(missingKey(partition)).map(value -> value.split(" ", 2)[1]);
+    return findMissing(partition).map(value -> value.split(" ", 2)[1]);
   }
 
-  private String keyOf(TopicToRestore topic) {
-    return restoreKey + "/" + topic.name();
+  private Optional<String> findMissing(TopicPartition partition) {
+    return ledger.get(missingKey(partition)).or(() -> ledger.get(releasedMissingKey(partition)));
   }
 
   private String failureKey(TopicToRestore topic) {
     return "v1/failed/" + settings.restoreId() + "/" + topic.name();
   }
 
-  private String missingKey(TopicPartition partition) {
+  private static String missingKey(TopicPartition partition) {
+    return "v1/damaged/" + partition.topic() + "/" + partition.partition();
+  }
+
+  private String releasedMissingKey(TopicPartition partition) {
     return "v1/damaged/" + settings.restoreId() + "/" + partition.topic() + "/"
         + partition.partition();
   }

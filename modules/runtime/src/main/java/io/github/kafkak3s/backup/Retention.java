@@ -38,10 +38,10 @@ final class Retention {
 
   private final Admin admin;
   private final Settings settings;
-  private final Ledger ledger;
+  private final BackupLedger ledger;
   private Config defaults;
 
-  Retention(Admin admin, Settings settings, Ledger ledger) {
+  Retention(Admin admin, Settings settings, BackupLedger ledger) {
     this.admin = admin;
     this.settings = settings;
     this.ledger = ledger;
@@ -55,7 +55,7 @@ final class Retention {
   }
 
   /** Replaces the suspended values in a topic's config overrides with the topic's own values. */
-  static void undoSuspension(Ledger ledger, String topic, Map<String, String> overrides) {
+  static void undoSuspension(BackupLedger ledger, String topic, Map<String, String> overrides) {
     ledger
         .get(BackupLedger.holdKey(topic))
         .ifPresent(hold -> BackupLedger.originalsOfHold(hold).forEach((name, value) -> {
@@ -91,7 +91,7 @@ final class Retention {
     Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
     Map<String, String> holds = new HashMap<>();
     for (TopicToRestore topic : topics) {
-      boolean wouldDelete = exceedsLoweredSizeLimit(topic)
+      boolean wouldDelete = exceedsSizeLimit(topic)
           || topic.partitions().stream()
               .anyMatch(each -> retained.getOrDefault(each, 0L) > topic.startOffset(each));
       boolean staysSuspended = wouldDelete && !settings.allows(Settings.Waiver.EXPIRED_RECORDS);
@@ -148,17 +148,13 @@ final class Retention {
     return offsets;
   }
 
-  /**
-   * Returns whether a partition exceeds a {@code retention.bytes} that differs from the backup.
-   * With the same limit, Kafka was about to delete the same segments from the original topic.
-   */
-  boolean exceedsLoweredSizeLimit(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
+  /** Returns whether {@code retention.bytes} would delete restored records at once. */
+  boolean exceedsSizeLimit(TopicToRestore topic) throws ExecutionException, InterruptedException {
     long bytes = limit(topic, BYTES);
-    String saved = topic.backedUpTopic().config().getOrDefault(BYTES, defaultValue(BYTES));
     return bytes >= 0
-        && bytes != Long.parseLong(saved.strip())
-        && topic.partitions().stream().anyMatch(each -> topic.sizeInBytes(each) > bytes);
+        && topic.partitions().stream()
+            .flatMap(each -> topic.backupOf(each).flatMap(backup -> backup.segments).stream())
+            .anyMatch(segments -> segments.losesSegmentAt(bytes));
   }
 
   /** Returns a retention limit of a topic, or a negative number if it has none. */
@@ -173,7 +169,7 @@ final class Retention {
   private String defaultValue(String name) throws ExecutionException, InterruptedException {
     if (defaults == null) {
       // Validating a topic returns the brokers' defaults under the names of the topic properties.
-      NewTopic probe = new NewTopic(Ledger.TOPIC + "_defaults", 1, (short) 1);
+      NewTopic probe = new NewTopic(BackupLedger.TOPIC + "_defaults", 1, (short) 1);
       defaults = admin
           .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
           .config(probe.name())

@@ -95,7 +95,7 @@ final class ServedRecords {
     if (expired > 0) {
       row.messages.add(expired + " records are older than retention.ms.");
     }
-    boolean exceedsSize = retention.exceedsLoweredSizeLimit(topic);
+    boolean exceedsSize = retention.exceedsSizeLimit(topic);
     if (exceedsSize) {
       row.messages.add("Its partitions exceed retention.bytes.");
     }

@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The {@code backup} and {@code restore} settings from kafka.yaml, read from the properties files
@@ -35,6 +37,9 @@ final class Settings {
   }
 
   private static final int DEFAULT_VERIFY_DAYS = 7;
+
+  /** restic cannot split its data into more parts. */
+  private static final int MAX_VERIFY_DAYS = 256;
 
   private final PropertyTree tree;
   private final Map<String, String> client;
@@ -64,6 +69,11 @@ final class Settings {
     return tree.getString("repository");
   }
 
+  /** Returns the repository as written in kafka.yaml. All shares have the same mount path. */
+  String repositoryName() {
+    return tree.has("share") ? tree.getString("share") : repository();
+  }
+
   /**
    * Returns the restic tag of the snapshots to write or restore. The tag identifies the cluster,
    * because several clusters may share a repository.
@@ -72,9 +82,23 @@ final class Settings {
     return tree.getString("cluster");
   }
 
-  /** Returns the pod name of the only broker that is allowed to create the restic repository. */
-  String firstBroker() {
-    return tree.getString("firstBroker");
+  /** Returns the tag of this cluster's backups, even if it restores those of another cluster. */
+  String ownClusterTag() {
+    return tree.has("ownCluster") ? tree.getString("ownCluster") : clusterTag();
+  }
+
+  /** Returns whether a tag belongs to another environment in kafka.yaml. */
+  boolean isSiblingTag(String tag) {
+    return tree.child("sibling").has(tag);
+  }
+
+  /** Returns whether this cluster may have had a tag before its environment was renamed. */
+  boolean isFormerTag(String tag) {
+    return withoutEnvironment(tag).equals(withoutEnvironment(clusterTag())) && !isSiblingTag(tag);
+  }
+
+  private static List<String> withoutEnvironment(String tag) {
+    return Stream.of(tag.split("/", -1)).limit(2).collect(Collectors.toList());
   }
 
   /** Returns whether the cluster still has a broker with the given pod name. */
@@ -82,7 +106,7 @@ final class Settings {
     return tree.child("broker").has(pod);
   }
 
-  /** Returns the id of the restore of all topics that must complete before the next backup. */
+  /** Returns the id of the restore of all topics that kafka.yaml declares. */
   Optional<String> awaitedRestoreId() {
     return Optional.of(tree.getString("awaitRestore")).filter(id -> !id.isEmpty());
   }
@@ -147,18 +171,30 @@ final class Settings {
   }
 
   /** Returns the time up to which the backups of a lost cluster are abandoned on purpose. */
-  Optional<Instant> startOver() {
-    return Optional.of(tree.getString("startOver"))
-        .filter(time -> !time.isEmpty())
-        .map(Instant::parse);
+  Instant startOver() {
+    return tree.has("startOver") ? Instant.parse(tree.getString("startOver")) : Instant.EPOCH;
+  }
+
+  boolean abandons(Snapshot snapshot) {
+    return !snapshot.restorePoint().isAfter(startOver());
+  }
+
+  void requirePastStartOver() throws BackupException {
+    if (startOver().isAfter(Instant.now())) {
+      throw new BackupException("backup.startOver is in the future: " + startOver()
+          + ". It would also abandon the backups that are made until then. Set it to a past time,"
+          + " in UTC.");
+    }
   }
 
   /** Returns the number of runs of {@code verify} that together read all data. */
   int verifyDays() {
-    return tree.has("verifyDays") ? (int) tree.getLong("verifyDays") : DEFAULT_VERIFY_DAYS;
+    return tree.has("verifyDays")
+        ? (int) Math.min(MAX_VERIFY_DAYS, tree.getLong("verifyDays"))
+        : DEFAULT_VERIFY_DAYS;
   }
 
-  /** Returns the ids of the brokers that must not receive replicas. */
+  /** Returns the ids of the brokers that are being drained. */
   Set<Integer> drainingBrokers() {
     return tree.child("drain").childNames().stream()
         .map(Integer::valueOf)
@@ -189,10 +225,19 @@ final class Settings {
         : Optional.empty();
   }
 
-  Optional<Integer> declaredReplicationFactor(String topic) {
-    return declaredTopicSettings(topic).has("replicas")
-        ? Optional.of((int) declaredTopicSettings(topic).getLong("replicas"))
-        : Optional.empty();
+  /**
+   * Returns the replication factor of a restored topic. A topic that is declared without one gets
+   * at least the cluster's default.
+   */
+  int replicationFactor(String topic, int factorInBackup) {
+    PropertyTree declared = declaredTopicSettings(topic);
+    if (declared.has("replicas")) {
+      return (int) declared.getLong("replicas");
+    }
+    if (declared.has("state") && tree.has("defaultReplicas")) {
+      return Math.max(factorInBackup, (int) tree.getLong("defaultReplicas"));
+    }
+    return factorInBackup;
   }
 
   private PropertyTree declaredTopicSettings(String topic) {

@@ -9,7 +9,9 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -17,6 +19,15 @@ import java.util.stream.Collectors;
 final class Snapshot {
   /** The label whose value is the {@link History#idOf id} of the cluster that made a snapshot. */
   static final String HISTORY_LABEL = "history";
+
+  /** A label with the id of an earlier cluster whose topics were restored, or have survived. */
+  static final String CONTINUES_LABEL = "continues";
+
+  /** A label with the id of a restore that the cluster has completed. */
+  static final String RESTORED_LABEL = "restored";
+
+  /** A label with the last restore point of records that are now offline or lost. */
+  static final String GAP_LABEL = "gap";
 
   private final String id;
   private final Instant time;
@@ -59,21 +70,22 @@ final class Snapshot {
     return snapshots;
   }
 
-  /**
-   * Returns the ids of the snapshots that removed brokers made, and that are older than the
-   * retention period. The period counts back from the cluster's newest snapshot.
-   *
-   * @param snapshots all snapshots in the repository, newest first
-   */
-  static List<String> expiredIdsOfRemovedBrokers(List<Snapshot> snapshots, Settings settings) {
-    List<Snapshot> ofCluster = snapshots.stream()
-        .filter(snapshot -> snapshot.clusterTag.equals(settings.clusterTag()))
+  static List<Snapshot> withTag(List<Snapshot> snapshots, String clusterTag) {
+    return snapshots.stream()
+        .filter(snapshot -> snapshot.clusterTag.equals(clusterTag))
         .collect(Collectors.toList());
-    return ofCluster.stream()
-        .filter(snapshot -> !settings.hasBroker(snapshot.broker)
-            && snapshot.time.plus(settings.retention()).isBefore(ofCluster.get(0).time))
-        .map(Snapshot::id)
-        .collect(Collectors.toList());
+  }
+
+  /** Returns up to {@code count} snapshots per broker, from a list that is sorted newest first. */
+  static List<Snapshot> newestOfEachBroker(List<Snapshot> snapshots, int count) {
+    Map<String, Integer> counts = new HashMap<>();
+    List<Snapshot> newest = new ArrayList<>();
+    for (Snapshot snapshot : snapshots) {
+      if (counts.merge(snapshot.broker, 1, Integer::sum) <= count) {
+        newest.add(snapshot);
+      }
+    }
+    return newest;
   }
 
   /**
@@ -145,10 +157,14 @@ final class Snapshot {
   }
 
   Optional<String> label(String name) {
+    return labels(name).stream().findFirst();
+  }
+
+  List<String> labels(String name) {
     return labels.stream()
         .filter(label -> label.startsWith(name + "="))
         .map(label -> label.substring(name.length() + 1))
-        .findFirst();
+        .collect(Collectors.toList());
   }
 
   /** Returns the id of the cluster that made the snapshot. The first release recorded none. */

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +19,7 @@ final class TopicContinuity {
 
   private final PropertyTree before;
   private final PropertyTree after = new PropertyTree();
+  private final Set<String> gaps = new TreeSet<>();
   private final Duration retention;
 
   /**
@@ -28,6 +31,15 @@ final class TopicContinuity {
   TopicContinuity(PropertyTree before, Duration retention) {
     this.before = before;
     this.retention = retention;
+  }
+
+  /** Counts a declared topic that has vanished as a gap. Call this before {@link #compare}. */
+  void addVanishedTopic(String name) {
+    PropertyTree known = before.child(name);
+    if (known.has("seen")) {
+      known.toMap().forEach(after.child(name)::put);
+      gaps.add(known.getString("seen"));
+    }
   }
 
   /**
@@ -46,17 +58,10 @@ final class TopicContinuity {
     for (String name : manifest.topicNames()) {
       Manifest.Topic topic = manifest.topic(name).orElseThrow();
       PropertyTree known = after.child(name);
-      boolean isNew = known.has("id") && !known.getString("id").equals(topic.id());
-      Optional<Long> ends = sumOfEndOffsets(topic);
-      if (isNew && isRestored.test(topic.id())) {
-        known.remove("lastIntact");
-      } else if (isNew
-          || (ends.isPresent() && known.has("ends") && ends.get() < known.getLong("ends"))) {
-        if (known.has("ends") && known.getLong("ends") > 0) {
-          known.put("lastIntact", known.getString("seen"));
-          known.put("noticed", restorePoint);
-        }
+      if (known.has("id") && !known.getString("id").equals(topic.id())) {
+        replaceTopic(known, topic, restorePoint, isRestored.test(topic.id()));
       }
+      comparePartitions(known, topic, restorePoint);
       if (isWithin(known.getString("lastIntact"), retention, restorePoint)) {
         Instant lastIntact = Instant.parse(known.getString("lastIntact"));
         topic.setLastIntactRestorePoint(lastIntact);
@@ -66,11 +71,67 @@ final class TopicContinuity {
       }
       known.put("id", topic.id());
       known.put("seen", restorePoint);
-      if (ends.isPresent() || isNew) {
-        known.put("ends", ends.orElse(0L));
+    }
+    after
+        .childNames()
+        .forEach(name -> gaps.addAll(after.child(name).child("lost").childNames()));
+    return warnings;
+  }
+
+  private static void replaceTopic(
+      PropertyTree known, Manifest.Topic topic, Instant now, boolean isRestored) {
+    PropertyTree ends = known.child("end");
+    if (isRestored) {
+      known.remove("lastIntact");
+      forgetRestoredLosses(known.child("lost"), topic);
+    } else if (known.has("ends") && known.getLong("ends") > 0) {
+      known.put("lastIntact", known.getString("seen"));
+      known.put("noticed", now);
+    }
+    ends.childNames().forEach(ends::remove);
+    known.remove("ends");
+  }
+
+  /** Updates the end offsets of lost records, which are keyed by restore point and partition. */
+  private static void forgetRestoredLosses(PropertyTree losses, Manifest.Topic topic) {
+    for (String point : losses.childNames()) {
+      PropertyTree lost = losses.child(point);
+      for (String partition : lost.childNames()) {
+        topic
+            .position(Integer.parseInt(partition))
+            .filter(position -> position.endOffset >= lost.getLong(partition))
+            .ifPresent(position -> lost.remove(partition));
       }
     }
-    return warnings;
+  }
+
+  private void comparePartitions(PropertyTree known, Manifest.Topic topic, Instant now) {
+    PropertyTree ends = known.child("end");
+    PropertyTree lastOnline = known.child("online");
+    for (int number = 0; number < topic.partitionCount(); number++) {
+      String key = Integer.toString(number);
+      Optional<Manifest.Position> position = topic.position(number);
+      if (position.isEmpty()) {
+        if (!lastOnline.has(key)) {
+          lastOnline.put(key, now);
+        }
+        gaps.add(lastOnline.getString(key));
+        continue;
+      }
+      if (ends.has(key) && position.get().endOffset < ends.getLong(key)) {
+        known.put("lastIntact", lastOnline.getString(key));
+        known.put("noticed", now);
+        known.child("lost").child(lastOnline.getString(key)).put(key, ends.getLong(key));
+      }
+      ends.put(key, position.get().endOffset);
+      lastOnline.put(key, now);
+    }
+    known.put("ends", ends.childNames().stream().mapToLong(ends::getLong).sum());
+  }
+
+  /** Returns the last restore points of the partitions that are offline or have lost records. */
+  Set<String> gaps() {
+    return gaps;
   }
 
   static String describe(Instant lastIntact) {
@@ -85,18 +146,5 @@ final class TopicContinuity {
 
   private static boolean isWithin(String time, Duration period, Instant now) {
     return !time.isEmpty() && Instant.parse(time).plus(period).isAfter(now);
-  }
-
-  /** Returns empty if a partition had no leader, so that its end offset is unknown. */
-  private static Optional<Long> sumOfEndOffsets(Manifest.Topic topic) {
-    long sum = 0;
-    for (int number = 0; number < topic.partitionCount(); number++) {
-      Optional<Manifest.Position> position = topic.position(number);
-      if (position.isEmpty()) {
-        return Optional.empty();
-      }
-      sum += position.get().endOffset;
-    }
-    return Optional.of(sum);
   }
 }

@@ -1,8 +1,10 @@
 package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.backup.Settings.Waiver;
+import io.github.kafkak3s.provision.BackupLedger;
 import io.github.kafkak3s.provision.PlacementException;
 import io.github.kafkak3s.provision.ReplicaPlacement;
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,11 +36,14 @@ final class TopicLoader {
   /** How long to wait for Kafka to delete replicas, which takes a minute by default. */
   private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(5);
 
+  /** Limits the wait for consumers, because the pod blocks the deletion of a broker's PVC. */
+  private static final Duration CONSUMER_TIMEOUT = Duration.ofMinutes(10);
+
   private static final int MAX_NAMED_TOPICS = 5;
 
   private final Admin admin;
   private final Settings settings;
-  private final Ledger ledger;
+  private final BackupLedger ledger;
   private final List<Disk> disks;
   private final Restic restic;
   private final Report report;
@@ -52,8 +57,15 @@ final class TopicLoader {
 
   private final Map<TopicToRestore, BackupException> failures = new LinkedHashMap<>();
 
+  private Duration waitedForConsumers = Duration.ZERO;
+
   TopicLoader(
-      Admin admin, Settings settings, Ledger ledger, List<Disk> disks, Restic restic, Report report)
+      Admin admin,
+      Settings settings,
+      BackupLedger ledger,
+      List<Disk> disks,
+      Restic restic,
+      Report report)
       throws IOException {
     this.admin = admin;
     this.settings = settings;
@@ -133,9 +145,10 @@ final class TopicLoader {
   private Batch selectBatch(List<TopicToRestore> topics)
       throws ExecutionException, InterruptedException {
     long room = clusterSpareBytes();
+    int staying = settings.brokerCount() - settings.drainingBrokers().size();
     Batch batch = new Batch(disks);
     for (TopicToRestore topic : topics) {
-      long bytes = remainingBytes(topic) * topic.replicationFactor();
+      long bytes = remainingBytes(topic) * Math.min(topic.replicationFactor(), staying);
       if (bytes <= room || pending.get(topic) > 0) {
         batch.add(topic, pending.get(topic));
         room -= batch.topics().contains(topic) ? bytes : 0;
@@ -221,7 +234,7 @@ final class TopicLoader {
                     + " topic, and run the restore again."));
       } else {
         entries.putAll(retention.holdEntry(topic));
-        entries.putAll(progress.startEntry(topic));
+        entries.put(RestoredTopic.key(topic.name()), topic.toLedgerEntry().toLedgerValue());
       }
     }
     batch.topics().retainAll(pending.keySet());
@@ -246,18 +259,24 @@ final class TopicLoader {
     if (partitions.isEmpty()) {
       return;
     }
+    Map<String, TopicDescription> live = describe(partitions.keySet());
+    Map<TopicToRestore, RestoredTopic> entries = new LinkedHashMap<>();
+    for (TopicToRestore topic : partitions.keySet()) {
+      entries.put(
+          topic,
+          topic.toLedgerEntry().withTopicId(live.get(topic.name()).topicId().toString()));
+    }
+    // Record the ids while the partitions still have their marker files.
+    progress.save(entries);
     restoreOffsets(partitions);
     place(partitions);
-    Map<String, TopicDescription> live = describe(partitions.keySet());
-    Map<TopicToRestore, String> complete = new LinkedHashMap<>();
-    for (TopicToRestore topic : partitions.keySet()) {
-      if (pending.getOrDefault(topic, 0) == topic.partitions().size()) {
-        complete.put(topic, live.get(topic.name()).topicId().toString());
-      }
-    }
-    retention.resume(complete.keySet());
-    progress.markDone(complete);
-    pending.keySet().removeAll(complete.keySet());
+    entries
+        .keySet()
+        .removeIf(topic -> pending.getOrDefault(topic, 0) < topic.partitions().size());
+    retention.resume(entries.keySet());
+    entries.replaceAll((topic, entry) -> entry.asDone());
+    progress.save(entries);
+    pending.keySet().removeAll(entries.keySet());
   }
 
   /**
@@ -292,21 +311,41 @@ final class TopicLoader {
     }
   }
 
+  /** Uses draining brokers only for topics that need them, like the mover. */
   private void place(Map<TopicToRestore, List<TopicPartition>> partitions)
       throws ExecutionException, InterruptedException {
-    Map<TopicPartition, Integer> factors = new HashMap<>();
-    partitions.forEach(
-        (topic, all) -> all.forEach(each -> factors.put(each, topic.replicationFactor())));
     report.markRunning("Replicating " + namesOf(partitions.keySet()) + ".");
-    try {
-      new ReplicaPlacement(admin, settings.drainingBrokers(), settings.throttle(), report::log)
-          .place(factors);
-    } catch (PlacementException e) {
-      Map<String, TopicDescription> placed = describe(partitions.keySet());
-      partitions.keySet().stream()
-          .filter(topic -> placed.get(topic.name()).partitions().stream()
-              .anyMatch(each -> each.replicas().size() < topic.replicationFactor()))
-          .forEach(topic -> fail(topic, new BackupException(FailureKind.NO_ROOM, e.getMessage())));
+    Set<Integer> draining = settings.drainingBrokers();
+    int staying = settings.brokerCount() - draining.size();
+    int usable = staying
+        + (int)
+            Requests.runningBrokers(admin).stream().filter(draining::contains).count();
+    Map<Set<Integer>, Map<TopicPartition, Integer>> factorsByAvoidedBrokers = new LinkedHashMap<>();
+    partitions.forEach((topic, all) -> {
+      int factor = Math.min(topic.replicationFactor(), usable);
+      if (factor < topic.replicationFactor()) {
+        report.addWarning(
+            "Topic " + topic.name() + " has " + factor + " of " + topic.replicationFactor()
+                + " replicas, because a draining broker is down. Set its replicationFactor in kafka.yaml to add the others when the broker is back.");
+      }
+      Map<TopicPartition, Integer> factors = factorsByAvoidedBrokers.computeIfAbsent(
+          factor > staying ? Set.of() : draining, key -> new HashMap<>());
+      all.forEach(each -> factors.put(each, factor));
+    });
+    for (var group : factorsByAvoidedBrokers.entrySet()) {
+      try {
+        new ReplicaPlacement(admin, group.getKey(), settings.throttle(), report::log)
+            .place(group.getValue());
+      } catch (PlacementException e) {
+        Map<String, TopicDescription> placed = describe(partitions.keySet());
+        partitions.forEach((topic, all) -> {
+          int factor = group.getValue().getOrDefault(all.get(0), 0);
+          if (placed.get(topic.name()).partitions().stream()
+              .anyMatch(each -> each.replicas().size() < factor)) {
+            fail(topic, new BackupException(FailureKind.NO_ROOM, e.getMessage()));
+          }
+        });
+      }
     }
   }
 
@@ -334,10 +373,15 @@ final class TopicLoader {
   }
 
   private void waitForConsumers(Collection<TopicToRestore> topics, Set<String> active)
-      throws InterruptedException {
-    report.markWaiting("Waiting to restore " + namesOf(topics)
-        + ". Stop the consumers of these groups: " + String.join(", ", active) + ".");
+      throws BackupException, InterruptedException {
+    String advice = "Stop the consumers of these groups: " + String.join(", ", active) + ".";
+    if (waitedForConsumers.compareTo(CONSUMER_TIMEOUT) >= 0) {
+      throw new BackupException(
+          "Cannot restore " + namesOf(topics) + " while consumers are running. " + advice);
+    }
+    report.markWaiting("Waiting to restore " + namesOf(topics) + ". " + advice);
     Thread.sleep(4 * Requests.POLL_MILLIS);
+    waitedForConsumers = waitedForConsumers.plusMillis(4 * Requests.POLL_MILLIS);
   }
 
   private List<TopicToRestore> newTopics(Collection<TopicToRestore> topics) {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.backup.PartitionBackup.Fit;
 import io.github.kafkak3s.backup.Settings.Waiver;
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,10 +146,15 @@ final class TopicToRestore {
   }
 
   int replicationFactor() {
-    int available = settings.brokerCount() - settings.drainingBrokers().size();
     return Math.min(
-        settings.declaredReplicationFactor(name).orElse(saved.replicationFactor()),
-        Math.max(1, available));
+        settings.replicationFactor(name, saved.replicationFactor()), settings.brokerCount());
+  }
+
+  /** Returns the ledger entry that describes the records to restore. */
+  RestoredTopic toLedgerEntry() {
+    List<Long> ends = partitions().stream().map(this::endOffset).collect(Collectors.toList());
+    return RestoredTopic.planned(
+        settings.restoreId(), saved.id(), plan.moment().restorePoint(), ends);
   }
 
   long startOffset(TopicPartition partition) {

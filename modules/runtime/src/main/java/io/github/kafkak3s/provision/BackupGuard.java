@@ -155,16 +155,25 @@ final class BackupGuard {
     if (isLedgerOffline) {
       return Optional.of(OFFLINE);
     }
-    return pendingRestoreOf(topic)
-        .or(() -> ledger
+    Optional<Block> restore = pendingRestoreOf(topic);
+    if (restore.isPresent() || !hasVanished(topic)) {
+      return restore;
+    }
+    return Optional.of(new Block(
+        Reason.VANISHED,
+        "Topic " + topic + " has vanished, and is not created empty because it has a backup."
+            + " Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it with"
+            + " kafka-topics to start empty."));
+  }
+
+  private boolean hasVanished(String topic) {
+    return hasBackup
+        && !topics.containsKey(topic)
+        && ledger
             .get(BackupLedger.topicKey(topic))
-            .filter(expiry -> Instant.parse(expiry).isAfter(Instant.now()))
-            .map(expiry -> new Block(
-                Reason.VANISHED,
-                "Topic " + topic
-                    + " has vanished, and is not created empty because it has a backup."
-                    + " Restore it (mvn kafka-k3s:explain -Dpage=backup), or create it with"
-                    + " kafka-topics to start empty.")));
+            .map(Instant::parse)
+            .filter(Instant.now()::isBefore)
+            .isPresent();
   }
 
   private Optional<Block> pendingRestoreOf(String topic) {
@@ -232,13 +241,14 @@ final class BackupGuard {
 
   /**
    * Resumes the retention of restored topics once kafka.yaml has no {@code restore}. Also forgets
-   * the backups of topics that are declared absent, so that they can be declared again.
+   * the backups of topics that are declared absent, so that they can be declared again, and keeps
+   * those of vanished topics from expiring.
    */
   void releaseHolds(Admin admin, Log log) throws ExecutionException, InterruptedException {
     if (isLedgerOffline) {
       return;
     }
-    Map<String, String> tombstones = new HashMap<>();
+    Map<String, String> updates = new HashMap<>();
     for (String topic : ledger.entriesBelow(BackupLedger.holdKey("")).keySet()) {
       if (pendingRestoreOf(topic).isPresent()) {
         continue;
@@ -247,21 +257,28 @@ final class BackupGuard {
         if (!topics.containsKey(topic) && admin.listTopics().names().get().contains(topic)) {
           continue; // A restore has created the topic since this pass began.
         }
-        tombstones.put(BackupLedger.holdKey(topic), null);
-        tombstones.put(RestoredTopic.key(topic), null);
+        updates.put(BackupLedger.holdKey(topic), null);
+        updates.put(RestoredTopic.key(topic), null);
       } else if (restores.isEmpty() && !isUnfinished(topic)) {
         new DynamicConfigs(admin)
             .alter(DynamicConfigs.topicResource(topic), configsAfterHold(topic));
         log.printLine("topic " + topic + ": resume retention after the restore");
-        tombstones.put(BackupLedger.holdKey(topic), null);
+        updates.put(BackupLedger.holdKey(topic), null);
       }
     }
     for (Item topic : state.itemsOfKind("topic")) {
-      if (topic.isAbsent() && ledger.get(BackupLedger.topicKey(topic.name())).isPresent()) {
-        tombstones.put(BackupLedger.topicKey(topic.name()), null);
+      String key = BackupLedger.topicKey(topic.name());
+      if (ledger.get(key).isEmpty()) {
+        continue;
+      }
+      if (topic.isAbsent()) {
+        updates.put(key, null);
+      } else if (hasVanished(topic.name())
+          && !ledger.get(key).get().equals(BackupLedger.NEVER_EXPIRES)) {
+        updates.put(key, BackupLedger.NEVER_EXPIRES);
       }
     }
-    ledger.write(tombstones);
+    ledger.write(updates);
   }
 
   /** Returns the declared values of the held configs, or the originals for an undeclared topic. */

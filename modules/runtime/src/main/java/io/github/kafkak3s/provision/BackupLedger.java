@@ -54,6 +54,9 @@ public final class BackupLedger {
   /** The value of {@link #HISTORY_KEY} if the repository has no backups of a lost cluster. */
   public static final String OWN_HISTORY = "own";
 
+  /** The expiry time of the backups of a declared topic that has vanished. */
+  public static final String NEVER_EXPIRES = Instant.MAX.toString();
+
   private static final String PREDECESSOR_PREFIX = "predecessor ";
   private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
   private static final int TIMEOUT_MILLIS = 30_000;

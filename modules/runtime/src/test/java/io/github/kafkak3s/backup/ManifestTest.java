@@ -1,6 +1,7 @@
 package io.github.kafkak3s.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -76,5 +77,16 @@ class ManifestTest {
     Manifest read = Manifest.parse(manifest.toPropertiesText());
     assertEquals(Set.of("a", "a.b"), read.topicNames());
     assertEquals(offsets, read.topic("a").orElseThrow().position(0).orElseThrow().groupOffsets);
+  }
+
+  @Test
+  void sizeLimitDeletesOnlyWholeSegments() {
+    Manifest.Partition partition =
+        new Manifest().addTopic("orders", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 300, 3);
+    assertTrue(partition.losesSegmentAt(299));
+    assertFalse(partition.losesSegmentAt(300));
+    partition.setFirstSegmentBytes(100);
+    assertTrue(partition.losesSegmentAt(200));
+    assertFalse(partition.losesSegmentAt(201));
   }
 }

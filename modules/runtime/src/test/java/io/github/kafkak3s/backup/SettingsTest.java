@@ -53,6 +53,12 @@ class SettingsTest {
         Stream.of(Settings.Waiver.values()).filter(parse(line)::allows).toList().toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"256, 256", "365, 256", "30, 30"})
+  void verifiesInNoMorePartsThanResticAllows(int days, int parts) throws IOException {
+    assertEquals(parts, parse("verifyDays=" + days).verifyDays());
+  }
+
   private static Settings parse(String... lines) throws IOException {
     return new Settings(PropertyTree.parse(String.join("\n", lines)), Map.of());
   }

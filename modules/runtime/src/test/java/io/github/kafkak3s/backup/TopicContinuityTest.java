@@ -7,14 +7,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicContinuityTest {
+  private static final long OFFLINE = -1;
+  private static final Set<String> GAP = Set.of(hour(1).toString());
   private static final List<String> WARNING =
       List.of("Topic orders: " + TopicContinuity.describe(hour(1)));
 
   private PropertyTree state = new PropertyTree();
   private Manifest manifest;
+  private Set<String> gaps;
 
   @Test
   void warnsForOneDayAboutNewTopicIdAndMarksManifestsUntilTheOldBackupsExpire() {
@@ -48,11 +54,48 @@ class TopicContinuityTest {
     assertEquals(List.of(), backUp(3, "restored", 90));
   }
 
-  private List<String> backUp(int hour, String id, long end) {
+  @Test
+  void growthOfOnePartitionDoesNotHideLossOfAnother() {
+    backUp(1, "first", 100, 100);
+    assertEquals(WARNING, backUp(2, "first", 160, 60));
+    backUp(50, "first", 900, 900);
+    backUp(100, "first", 900, 900);
+    assertEquals(GAP, gaps);
+    backUp(101, "restored", 100, 100);
+    assertEquals(Set.of(), gaps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, false", "0, true"})
+  void offlinePartitionIsGapUntilItReturnsWithItsRecords(long end, boolean isLost) {
+    backUp(1, "first", 100, 100);
+    backUp(2, "first", 200, OFFLINE);
+    backUp(3, "first", 300, OFFLINE);
+    assertEquals(GAP, gaps);
+    assertEquals(isLost ? WARNING : List.of(), backUp(4, "first", 400, end));
+    assertEquals(isLost ? GAP : Set.of(), gaps);
+  }
+
+  @Test
+  void vanishedTopicStaysGapBeyondRetention() {
+    backUp(1, "first", 100);
+    for (int hour : List.of(2, 100, 200)) {
+      TopicContinuity continuity = new TopicContinuity(state, Duration.ofDays(3));
+      continuity.addVanishedTopic("orders");
+      continuity.compare(new Manifest(), hour(hour), id -> false);
+      state = continuity.state();
+      assertEquals(GAP, continuity.gaps());
+    }
+  }
+
+  private List<String> backUp(int hour, String id, long... ends) {
     manifest = new Manifest();
-    manifest
-        .addTopic("orders", id, 1, 1, Map.of())
-        .addPosition(0, new Manifest.Position(0, end, Map.of()));
+    Manifest.Topic topic = manifest.addTopic("orders", id, ends.length, 1, Map.of());
+    for (int number = 0; number < ends.length; number++) {
+      if (ends[number] != OFFLINE) {
+        topic.addPosition(number, new Manifest.Position(0, ends[number], Map.of()));
+      }
+    }
     return compare(hour, manifest);
   }
 
@@ -60,6 +103,7 @@ class TopicContinuityTest {
     TopicContinuity continuity = new TopicContinuity(state, Duration.ofDays(3));
     List<String> warnings = continuity.compare(next, hour(hour), "restored"::equals);
     state = continuity.state();
+    gaps = continuity.gaps();
     return warnings;
   }
 

@@ -15,7 +15,7 @@ class TopicToRestoreTest {
   @CsvSource({
     "orders, 5, '', 3",
     "orders, 1, '', 1",
-    "orders, 3, drain/2=true, 2",
+    "orders, 3, drain/2=true, 3",
     "orders, 5, declared/orders/state=present, 3",
     "orders, 5, declared/orders/replicas=2, 2",
     "orders, 5, declared/orders/replicas=4, 4",

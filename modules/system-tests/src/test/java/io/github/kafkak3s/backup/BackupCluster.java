@@ -123,19 +123,24 @@ final class BackupCluster implements AutoCloseable {
 
   /** Runs an action with the backup program of the first release, from a committed bundle. */
   void withFirstRelease(Callable<?> action) throws Exception {
-    Path configMap = CaseFiles.groupDirectory("released")
-        .resolve("backup/deploy/kafka/kafka-backup-program-configmap.yaml");
-    Matcher jar =
-        Pattern.compile("backup\\.jar: \\W*?(UEsD[\\w+/=]+)").matcher(Files.readString(configMap));
-    assertTrue(jar.find());
     Path current = backupJar;
-    backupJar = Files.write(
-        nodes.workingDirectory().resolve("released.jar"), Base64.getDecoder().decode(jar.group(1)));
+    backupJar = extractReleasedJar("backup", "backup", nodes.workingDirectory());
     try {
       action.call();
     } finally {
       backupJar = current;
     }
+  }
+
+  /** Copies a program's jar from a released bundle into a directory. */
+  static Path extractReleasedJar(String bundle, String program, Path directory) throws IOException {
+    Path configMap = CaseFiles.groupDirectory("released")
+        .resolve(bundle + "/deploy/kafka/kafka-" + program + "-program-configmap.yaml");
+    Matcher jar =
+        Pattern.compile("\\.jar: \\W*?(UEsD[\\w+/=]+)").matcher(Files.readString(configMap));
+    assertTrue(jar.find());
+    return Files.write(
+        directory.resolve(program + ".jar"), Base64.getDecoder().decode(jar.group(1)));
   }
 
   /**
@@ -158,7 +163,7 @@ final class BackupCluster implements AutoCloseable {
         List.of(directory.resolve("client.properties").toString()));
   }
 
-  private static String join(List<Path> classpath) {
+  static String join(List<Path> classpath) {
     return classpath.stream()
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));

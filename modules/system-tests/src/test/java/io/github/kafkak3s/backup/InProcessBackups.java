@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.provision.BackupLedger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -146,7 +148,8 @@ final class InProcessBackups implements AutoCloseable {
     StringBuilder log = new StringBuilder();
     Report report = createReport(log, listener);
     Settings settings = settings(overrides);
-    try (Ledger ledger = Ledger.openWhenBrokersRun(admin, settings, report)) {
+    try {
+      BackupLedger ledger = Requests.openLedger(admin, settings, report);
       new Restore(admin, settings, ledger, List.of(disk), report).run();
     } catch (BackupException e) {
       report.markFailed(e);
@@ -167,14 +170,42 @@ final class InProcessBackups implements AutoCloseable {
       actual =
           new BrokerJob(command, settings(overrides), "kafka-0", List.of(disk(0)), pod, out).run();
     } else {
-      settingsTree(overrides).write(pod.resolve("backup.properties"));
-      Files.writeString(
-          pod.resolve("client.properties"), "bootstrap.servers=" + bootstrapServers());
+      writeSettings(pod, overrides);
       reportFile = Files.createFile(pod.resolve("termination-log"));
       actual = Main.run(List.of(command, pod.toString()), reportFile, out);
     }
     assertEquals(exitCode, actual, log.toString(UTF_8));
     return log.toString(UTF_8);
+  }
+
+  /** Runs a command of the previous release through broker 0, and asserts that it succeeds. */
+  void runPreviousRelease(String command, String... overrides) throws Exception {
+    Path pod = Files.createTempDirectory(nodes.workingDirectory(), "pod");
+    writeSettings(pod, overrides);
+    List<Path> classpath =
+        new ArrayList<>(Classpath.of("kafka-" + SampleBundles.RELEASE).jars());
+    classpath.add(BackupCluster.extractReleasedJar("unattended", "backup", pod));
+    classpath.add(BackupCluster.extractReleasedJar("unattended", "placement", pod));
+    Path logs = disk(0).logDirectory();
+    List<String> java = List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
+        "-Djava.io.tmpdir=" + pod,
+        "-cp",
+        BackupCluster.join(classpath),
+        Main.class.getName(),
+        command,
+        pod.toString(),
+        "kafka-0",
+        logs.getParent() + "=" + logs);
+    Path log = pod.resolve("output.log");
+    new BackupCluster.ChildProcess(nodes.machine().launch(java, pod, Map.of(), log), log)
+        .awaitExit(0);
+  }
+
+  private void writeSettings(Path pod, String... overrides) throws IOException {
+    settingsTree(overrides).write(pod.resolve("backup.properties"));
+    Files.writeString(pod.resolve("client.properties"), "bootstrap.servers=" + bootstrapServers());
   }
 
   /** Returns a field of the last command's report. */
@@ -203,7 +234,7 @@ final class InProcessBackups implements AutoCloseable {
     tree.put("restic", restic);
     tree.put("repository", nodes.workingDirectory().resolve("repository"));
     tree.put("cluster", "test/kafka");
-    tree.put("firstBroker", "kafka-0");
+    tree.put("broker/kafka-0", true);
     tree.put("brokers", brokers.stream().filter(BareNode::isRunning).count());
     tree.put("keepHours", 24);
     tree.put("restore/id", UUID.randomUUID());

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
+import io.github.kafkak3s.provision.BackupLedger;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +52,7 @@ class LaggingBrokerTest {
     cluster = new InProcessBackups();
     cluster.startBrokers(2);
     // The ledger has one replica in this cluster, which must stay available when broker 1 stops.
-    cluster.createTopic(new NewTopic(Ledger.TOPIC, Map.of(0, List.of(0))), 0);
+    cluster.createTopic(new NewTopic(BackupLedger.TOPIC, Map.of(0, List.of(0))), 0);
     ConfigResource follower = new ConfigResource(ConfigResource.Type.BROKER, "0");
     AlterConfigOp throttle = new AlterConfigOp(
         new ConfigEntry("follower.replication.throttled.rate", "1"), AlterConfigOp.OpType.SET);
@@ -86,7 +89,7 @@ class LaggingBrokerTest {
   @Test
   @Order(1)
   void restoresLaggingPartitionFromOlderBackupOfItsLeader() throws Exception {
-    cluster.backUp(1, "firstBroker=kafka-1");
+    cluster.backUp(1);
     assertContains("since this one is not in sync: orders-1\n", cluster.backUp(0));
 
     cluster.restore("restore/topic/orders=complete");
@@ -95,9 +98,23 @@ class LaggingBrokerTest {
     assertEquals(records(RECORDS), cluster.read("complete", 1));
   }
 
-  /** Runs after the tests that need broker 1, because it stops that broker. */
   @Test
   @Order(2)
+  void usesDrainingBrokerOnlyForReplicasThatNeedIt() throws Exception {
+    cluster.restore(
+        "drain/1=true",
+        "restore/topic/orders=double",
+        "declared/double/state=present",
+        "defaultReplicas=2");
+    await("both replicas", () -> replicasOf("double").equals(List.of(0, 0, 1, 1)));
+    cluster.restore("drain/1=true", "restore/topic/orders=single");
+    assertEquals(List.of(0, 0), replicasOf("single"));
+    cluster.deleteTopics("double", "single");
+  }
+
+  /** Runs after the tests that need broker 1, because it stops that broker. */
+  @Test
+  @Order(3)
   void restoresTopicWithGapOnlyIfPartialRestoreIsAllowed() throws Exception {
     String tag = "cluster=test/without-broker-1";
     cluster.backUp(0, tag);
@@ -121,12 +138,45 @@ class LaggingBrokerTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void backupFailsRetriablyIfNoPartitionIsInSync() throws Exception {
     cluster.broker(1).stop();
     cluster.awaitBrokerCount(1);
-    IOException failure =
-        assertThrowsExactly(IOException.class, () -> cluster.backUp(1, "firstBroker=kafka-1"));
+    IOException failure = assertThrowsExactly(IOException.class, () -> cluster.backUp(1));
     assertEquals("The broker is not in sync for any of its partitions.", failure.getMessage());
+  }
+
+  @Test
+  @Order(5)
+  void stoppedBrokerEndsTheWaitUnlessItIsDraining() throws Exception {
+    Report report = new Report(cluster.repository("waiting.report"), "", System.out);
+    assertRefused(
+        "Not all brokers are running.",
+        () -> Requests.awaitBrokers(
+            cluster.admin(), cluster.settings("brokers=2"), Duration.ZERO, report));
+    assertContains(
+        "Topic reduced has 1 of 2 replicas",
+        cluster.restore(
+            "brokers=2",
+            "drain/1=true",
+            "restore/topic/orders=reduced",
+            "declared/reduced/replicas=2"));
+  }
+
+  @Test
+  @Order(6)
+  void savesTheRestAndFailsIfPartitionIsOffline() throws Exception {
+    assertRefused("have no leader, and are not in the backup: orders-1.", () -> cluster.backUp(0));
+    assertContains("These restore points do not expire", cluster.run(0, "prune", "keepHours=0"));
+    cluster.restore("restore/topic/orders=after-pruning", "restore/allow/outdatedBackups=true");
+    assertEquals(records(RECORDS), cluster.read("after-pruning", 1));
+  }
+
+  private static List<Integer> replicasOf(String topic) throws Exception {
+    return Requests.describeTopics(cluster.admin(), List.of(topic)).get(topic).partitions().stream()
+        .flatMap(partition -> partition.replicas().stream())
+        .map(Node::id)
+        .sorted()
+        .toList();
   }
 }

@@ -15,11 +15,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,8 +48,12 @@ import org.junit.jupiter.api.condition.OS;
 class LostClusterTest {
   private static final int RECORDS = 3;
   private static final TopicPartition AUDIT = new TopicPartition("audit", 0);
+  private static final TopicPartition INPUT = new TopicPartition("in", 0);
 
   private static InProcessBackups cluster;
+
+  /** The settings of a completed restore that stays in kafka.yaml. */
+  private static String[] leftover;
 
   @BeforeAll
   static void backUpNewCluster() throws Exception {
@@ -65,17 +74,20 @@ class LostClusterTest {
 
   @Test
   @Order(1)
-  void clusterWithItsDataNeedsNoRepository() throws Exception {
-    String broken = "restic=/bin/false";
-    cluster.run(0, "check", broken);
-    assertContains("Nothing to do", cluster.run(0, "recover", broken));
+  void vanishedRepositoryIsReportedAndNotCreatedAgain() throws Exception {
+    Path repository = cluster.repository("repository");
+    Path hidden = Files.move(repository, cluster.repository("hidden"));
+    assertContains("has vanished", cluster.run(1, "backup"));
+    assertContains("The repository was not checked.", cluster.run(0, "recover"));
+    Files.move(hidden, repository);
+    assertEquals("own", verdictInLedger());
     assertEquals("", cluster.reportField("state"));
   }
 
   @Test
   @Order(2)
   void recognizesItsTopicsIfOnlyTheLedgerIsLost() throws Exception {
-    cluster.deleteTopics(Ledger.TOPIC);
+    cluster.deleteTopics(BackupLedger.TOPIC);
     cluster.run(0, "check");
     assertEquals("own", verdictInLedger());
   }
@@ -88,7 +100,18 @@ class LostClusterTest {
     assertEquals("repository", cluster.reportField("kind"));
     assertEquals("none", verdictInLedger());
 
+    // The storage is not back: it first rejects a new repository, and then looks empty.
+    Path repository = cluster.repository("repository");
+    Path hidden = Files.move(repository, cluster.repository("hidden"));
+    Files.createSymbolicLink(repository, cluster.repository("unmounted/share"));
+    assertContains("Creating the repository", cluster.run(1, "check"));
+    assertEquals("none", verdictInLedger());
+    Files.delete(repository);
     cluster.createTopic(new NewTopic("orders", 1, (short) 1), 0);
+    cluster.backUp(0);
+    Disk.deleteRecursively(repository);
+    Files.move(hidden, repository);
+
     cluster.run(0, "check");
     String point = cluster.reportField("lastRestorePoint");
     assertEquals("predecessor " + point, verdictInLedger());
@@ -178,6 +201,97 @@ class LostClusterTest {
     String warning = "It was created again or has lost records";
     assertContains("Topic rotten: " + warning, cluster.backUp(0));
     assertContains("Topic empty: " + warning, cluster.restore("restore/topic/rotten=empty"));
+  }
+
+  @Test
+  @Order(8)
+  void continuesRepositoryAndLedgerOfPreviousRelease() throws Exception {
+    loseCluster();
+    Disk.deleteRecursively(cluster.repository("repository"));
+    cluster.createTopic(new NewTopic("in", 1, (short) 1), RECORDS);
+    cluster.createTopic(new NewTopic("out", 1, (short) 1), RECORDS);
+    cluster.runPreviousRelease("backup", "firstBroker=kafka-0");
+    InProcessBackups.awaitRestorePoint();
+    leftover = new String[] {
+      "restore/id=leftover", "restore/topic/in=in", "restore/before=" + Instant.now()
+    };
+    cluster.deleteTopics("in", "out");
+    cluster.runPreviousRelease("restore", leftover);
+
+    assertContains("has already run", cluster.restore(leftover));
+    cluster.restore("restore/topic/in=in", "restore/topic/out=out");
+    assertEquals(records(RECORDS), cluster.read("out", 0));
+    commitInput(RECORDS);
+    cluster.backUp(0);
+    assertEquals("", cluster.reportField("warnings"));
+  }
+
+  @Test
+  @Order(9)
+  void leftoverRestoreDoesNotRunAgainAndEarlierTimeRewindsGroups() throws Exception {
+    Instant earlier = Instant.now();
+    cluster.write(INPUT, List.of("later"));
+    cluster.write(new TopicPartition("out", 0), List.of("later"));
+    commitInput(RECORDS + 1);
+    cluster.backUp(0);
+    loseCluster();
+
+    assertContains("has already run", cluster.run(0, "restore", leftover));
+    cluster.run(
+        2,
+        "recover",
+        "awaitRestore=leftover",
+        "declared/out/state=present",
+        "declared/out/config/compression.type=zip");
+    cluster.run(0, "restore", leftover);
+    assertEquals("restored 4 4", cluster.tableRow("in"));
+
+    assertContains(
+        "Topic in also has records from after", cluster.restore("restore/before=" + earlier));
+    assertEquals(records(RECORDS), cluster.read("out", 0));
+    assertEquals(
+        RECORDS,
+        new Groups(cluster.admin()).fetchOffsets().get("copier").get(INPUT).offset());
+  }
+
+  @Test
+  @Order(10)
+  void keepsBackingUpAfterLosingTheLedgerAndSomePartitions() throws Exception {
+    cluster.backUp(0);
+    String intact = "restore/before=" + Instant.now();
+    cluster.broker(0).stop();
+    for (String topic : List.of(BackupLedger.TOPIC, "out")) {
+      Disk.deleteRecursively(cluster.disk(0).logDirectory().resolve(topic + "-0"));
+    }
+    cluster.broker(0).start().awaitLog("Kafka Server started");
+    assertEquals(List.of(), cluster.read("out", 0));
+
+    assertContains("Topic out: It was created again or has lost records", cluster.backUp(0));
+    cluster.run(0, "prune", "keepHours=0");
+    cluster.restore(intact, "restore/topic/out=out.copy");
+    assertEquals(records(RECORDS), cluster.read("out.copy", 0));
+  }
+
+  @Test
+  @Order(11)
+  void suspendsRetentionIfDefaultSizeLimitWasLowered() throws Exception {
+    ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+    AlterConfigOp limit =
+        new AlterConfigOp(new ConfigEntry("log.retention.bytes", "0"), AlterConfigOp.OpType.SET);
+    cluster
+        .admin()
+        .incrementalAlterConfigs(Map.of(brokers, List.of(limit)))
+        .all()
+        .get();
+    assertContains(
+        "exceed retention.bytes. Its retention is suspended",
+        cluster.restore("restore/topic/in=in.copy"));
+    assertEquals("-1", cluster.topicConfig("in.copy").get("retention.bytes"));
+  }
+
+  private static void commitInput(long offset) throws Exception {
+    Requests.retry(() -> new Groups(cluster.admin())
+        .commit(Map.of("copier", Map.of(INPUT, new OffsetAndMetadata(offset)))));
   }
 
   private static void loseCluster() throws Exception {

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -51,12 +52,17 @@ class MaintenanceTest {
   }
 
   @Test
-  void verifiesThePartsInTurnAndPrunesOldMarkersAndEarlierHistories() throws Exception {
+  void verifiesThePartsInTurnAndPrunesOldMarkersAndRestoredHistories() throws Exception {
     Path data = Files.writeString(directory.resolve("data"), "records");
     Instant now = Instant.now();
     restic.backup(
-        "kafka-0", "lost", now.minus(Duration.ofDays(2)), Optional.empty(), List.of(data));
-    restic.backup("kafka-0", "own", now, Optional.empty(), List.of(data));
+        "kafka-0",
+        List.of("history=lost"),
+        now.minus(Duration.ofDays(2)),
+        Optional.empty(),
+        List.of(data));
+    restic.backup(
+        "kafka-0", List.of("history=own", "continues=lost"), now, Optional.empty(), List.of(data));
     assertContains("Part 1 of 2", maintenance.verify());
     assertContains("Part 2 of 2", maintenance.verify());
 
@@ -87,5 +93,27 @@ class MaintenanceTest {
       holder.destroyForcibly().waitFor();
     }
     assertEquals("The expired backups are deleted.", maintenance.prune());
+  }
+
+  @Test
+  void vanishedRepositoryIsAnError() throws Exception {
+    Files.move(directory.resolve("repository"), directory.resolve("hidden"));
+    InProcessBackups.assertRefused("There is no repository", maintenance::prune);
+    InProcessBackups.assertRefused("There is no repository", maintenance::verify);
+  }
+
+  @Test
+  void repeatsFailedDownloadWithLock() throws Exception {
+    Path data = Files.writeString(directory.resolve("data"), "records");
+    restic.backup(
+        "kafka-0", List.of("history=own"), Instant.now(), Optional.empty(), List.of(data));
+    // A download without a lock fails, as it can while another process prunes.
+    Path script = Path.of(settings.resticExecutable());
+    Files.writeString(
+        script,
+        Files.readString(script)
+            .replace("sh\n", "sh\ncase \"$*\" in *' restore '*--no-lock*) exit 1;; esac\n"));
+    assertTrue(restic.restore("latest:" + directory, List.of("data"), directory.resolve("copy")));
+    assertEquals("records", Files.readString(directory.resolve("copy/data")));
   }
 }

@@ -6,6 +6,7 @@ import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
 import static io.github.kafkak3s.backup.InProcessBackups.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -275,6 +276,27 @@ class RestoreTest {
     cluster.restoreThrough(full, deleteReplica, "restore/topic/large=large.later");
 
     assertEquals("restored 9 9", cluster.tableRow("large.later"));
+  }
+
+  @Test
+  void editedRestoreAcceptsItsOwnTopics() throws Exception {
+    cluster.restore("restore/topic/large=first");
+    cluster.write(new TopicPartition("first", 0), List.of("new"));
+    cluster.restore("restore/topic/large=first", "restore/topic/purged=second");
+    assertEquals("restored 9 9", cluster.tableRow("first"));
+    assertEquals("", cluster.reportField("warnings"));
+    assertEquals(RECORDS + 1, cluster.read("first", 0).size());
+  }
+
+  @Test
+  void interruptedRestoreDoesNotAcceptRecreatedTopic() throws Exception {
+    String[] settings = {"restore/id=interrupted", "restore/topic/large=replaced"};
+    assertThrows(
+        AssertionError.class,
+        () -> cluster.restore(line -> assertFalse(line.startsWith("Replicating")), settings));
+    cluster.deleteTopics("replaced");
+    cluster.createTopic(new NewTopic("replaced", 3, (short) 1), RECORDS + 1);
+    assertRefused("A topic replaced exists", () -> cluster.restore(settings));
   }
 
   @Test

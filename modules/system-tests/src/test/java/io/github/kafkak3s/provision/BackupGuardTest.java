@@ -85,7 +85,11 @@ class BackupGuardTest {
 
   @Test
   void vanishedTopicCanBeCreatedOnceItWasDeclaredAbsent() throws Exception {
-    ledger.write(BackupLedger.topicKey("orders"), Instant.MAX.toString());
+    ledger.write(
+        BackupLedger.topicKey("orders"), Instant.now().plusSeconds(3_600).toString());
+    runPass(GUARDED + "topic orders");
+    assertEquals(
+        Optional.of(BackupLedger.NEVER_EXPIRES), ledger.get(BackupLedger.topicKey("orders")));
     assertEquals(Optional.of(Reason.VANISHED), reasonOf("orders", GUARDED));
     runPass("topic orders absent");
     long end = ledgerEndOffset();

@@ -2,9 +2,11 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -27,7 +29,9 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
   ConfigMap renderBackupConfigMap() {
     BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
-    settings.put("firstBroker", cluster.brokers().get(0).podName());
+    if (keepsReleasedJar()) {
+      settings.put("firstBroker", cluster.brokers().get(0).podName());
+    }
     cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
     if (backup
         .restore()
@@ -82,6 +86,16 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
           .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
       topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
     }
+    if (!keepsReleasedJar()) {
+      settings.put(
+          "defaultReplicas",
+          cluster
+              .brokers()
+              .get(0)
+              .options()
+              .getOrDefault("default.replication.factor", "1")
+              .strip());
+    }
     ReplicaMoves.of(cluster).drainingNodeIds().forEach(id -> settings.put("drain/" + id, "true"));
     cluster
         .spec()
@@ -96,7 +110,22 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     settings.put("repository", BackupPod.resticRepository(backup.repository()));
     settings.put("cluster", clusterTag);
     settings.put("brokers", Integer.toString(cluster.brokers().size()));
+    if (keepsReleasedJar()) {
+      return settings;
+    }
+    if (!clusterTag.equals(backup.clusterTag())) {
+      settings.put("ownCluster", backup.clusterTag());
+    }
+    if (backup.repository() instanceof BackupRepository.Nfs nfs) {
+      settings.put("share", "nfs:" + nfs.server() + ":" + nfs.path());
+    } else if (backup.repository() instanceof BackupRepository.Pvc pvc) {
+      settings.put("share", "pvc:" + pvc.claimName() + pvc.path());
+    }
     return settings;
+  }
+
+  private boolean keepsReleasedJar() {
+    return cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP);
   }
 
   private ConfigMap renderConfigMap(String name, Map<String, String> settings) {
