@@ -63,6 +63,20 @@
       <artifactId>kafka-clients</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- For the runtime programs that run in the test JVM. Kafka's image provides it. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${runtime.jackson.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <!-- Jackson 3 brings a newer version, which both can use. -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-annotations</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
