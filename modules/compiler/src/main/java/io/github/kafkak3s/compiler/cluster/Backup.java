@@ -45,8 +45,23 @@ public record Backup(KafkaFile file) {
    * existing backups are found by it.
    */
   public String clusterTag() {
+    return tagOf(file.environment());
+  }
+
+  /**
+   * Returns the tags that the file's other environments would have with this namespace and name.
+   */
+  public List<String> siblingTags() {
+    return file.environmentNames().stream()
+        .filter(name -> !name.equals(file.environment()))
+        .sorted()
+        .map(this::tagOf)
+        .toList();
+  }
+
+  private String tagOf(String environment) {
     return file.metadata().effectiveNamespace() + "/" + file.name()
-        + (file.environment().isEmpty() ? "" : "/" + file.environment());
+        + (environment.isEmpty() ? "" : "/" + environment);
   }
 
   public String sourceClusterTag() {

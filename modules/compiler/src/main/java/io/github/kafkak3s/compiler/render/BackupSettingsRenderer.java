@@ -31,6 +31,8 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     Map<String, String> settings = commonSettings(backup.clusterTag());
     if (keepsReleasedJar()) {
       settings.put("firstBroker", cluster.brokers().get(0).podName());
+    } else {
+      backup.siblingTags().forEach(tag -> settings.put("sibling/" + tag, "true"));
     }
     cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
     if (backup
