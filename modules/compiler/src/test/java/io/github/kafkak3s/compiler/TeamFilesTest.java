@@ -166,7 +166,7 @@ class TeamFilesTest {
       include: ../shop | matches a directory
       include: ../**.yaml | not a valid glob
       include: ../[a | not a valid glob
-      include: ../.git | not a team file
+      include: ../.git | not those of a team file
       include: [../shop/team.yaml, ../*/team.yaml] | already includes
       include: [{path: ../shop/team.yaml, prefix: a}] | did you mean "prefixes"
       include: [{path: ../shop/team.yaml, prefixes: }] | list the prefixes
@@ -227,13 +227,13 @@ class TeamFilesTest {
   }
 
   @Test
-  void wildcardsSkipBuildOutputAndHiddenFiles() throws IOException {
+  void wildcardsIgnoreCaseAndSkipBuildOutputAndHiddenFiles() throws IOException {
     for (String file :
-        List.of("shop/team.yaml", "shop/target/classes/team.yaml", "shop/._team.yaml")) {
+        List.of("shop/team.YAML", "shop/target/classes/team.yaml", "shop/._team.yaml")) {
       write(file, HEADER);
     }
     assertEquals(
-        List.of("../shop/team.yaml"),
+        List.of("../shop/team.YAML"),
         compile("include: ..\\**\\*.yaml").orElseThrow().teamFiles().stream()
             .map(TeamFile::name)
             .toList());

@@ -5,8 +5,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -66,11 +68,22 @@ final class PathPattern {
     }
   }
 
+  /** Returns whether a name can be converted back to a path in every locale. */
+  private static boolean isAscii(String name) {
+    return name.chars().allMatch(character -> character < 128);
+  }
+
   private static List<Path> list(Path directory, String glob) throws IOException {
+    // Ignore case everywhere, because Java does so on Windows, and every checkout must get the same
+    // files.
+    PathMatcher matcher =
+        directory.getFileSystem().getPathMatcher("glob:" + glob.toLowerCase(Locale.ROOT));
     List<Path> children = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
-        if (glob.startsWith(".") || !entry.getFileName().toString().startsWith(".")) {
+        String name = entry.getFileName().toString().toLowerCase(Locale.ROOT);
+        boolean isHidden = name.startsWith(".") && !glob.startsWith(".");
+        if (!isHidden && matcher.matches(isAscii(name) ? Path.of(name) : entry.getFileName())) {
           children.add(entry);
         }
       }

@@ -46,7 +46,8 @@ record TeamFileReader(List<String> environments, Findings findings) {
       findings.add(
           UNSUPPORTED_VERSION,
           documents.isEmpty() ? SourceLocation.ofFile(name) : documents.get(0).locationOf("kind"),
-          "this file is included at %s, but it is not a team file".formatted(include.location()),
+          "this file is included at %s, but its apiVersion and kind are not those of a team file"
+              .formatted(include.location()),
           "start the file with the lines \"apiVersion: %s\" and \"kind: %s\", or change the included path"
               .formatted(KafkaFileReader.API_VERSION, TeamFile.KIND));
       return Optional.empty();
