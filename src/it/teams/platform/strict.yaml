@@ -1,0 +1,12 @@
+apiVersion: kafka-k3s/v1
+kind: KafkaCluster
+metadata: {name: bus}
+spec:
+  version: 4.3.1
+  validatingAdmissionPolicy: true
+  nodePools:
+    bus: {replicas: 3, storage: {size: 100Gi}}
+  tls: {secret: bus-tls}
+  authentication: scram-sha-512
+include:
+  - {path: ../billing/kafka-team.yaml, prefixes: [billing.]}
