@@ -19,10 +19,16 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
   /**
    * The name of the environment to use, as defined in kafka.yaml. By default, all environments are
    * used. If kafka.yaml defines several environments, the {@code start}, {@code run} and
-   * {@code forward} goals require this parameter.
+   * {@code forward} goals require this parameter. The command line overrides a value in the
+   * plugin's configuration, but not a value in an execution.
    */
   @Parameter(property = "kafka-k3s.environment")
-  String environment;
+  private String environment;
+
+  /** Returns the selected environment, or null for all. */
+  final String environment() {
+    return module().commandLine().selectEnvironment(environment);
+  }
 
   /**
    * Runs an action for each kafka.yaml that this goal applies to, using the parameters of its
@@ -48,6 +54,6 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final CompileStep createCompileStep(MavenModule module, File outputDirectory) {
-    return new CompileStep(module, file, outputDirectory, environment);
+    return new CompileStep(module, file, outputDirectory, environment());
   }
 }

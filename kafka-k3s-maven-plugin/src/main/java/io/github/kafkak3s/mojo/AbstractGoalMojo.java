@@ -5,6 +5,7 @@ import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
@@ -108,7 +109,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * @param type the class of this goal
    * @param isGoalSkipped reads the goal's own skip flag from an instance of the goal
    */
-  final <T extends AbstractGoalMojo> boolean isSkippedIn(
+  private <T extends AbstractGoalMojo> boolean isSkippedIn(
       ModuleInvocation call, Class<T> type, Predicate<T> isGoalSkipped)
       throws TaskExecutionException {
     MojoExecution its = executionOf(call);
@@ -125,7 +126,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
    * command line. Returns an empty list if this instance is bound to a lifecycle phase or is a
    * delegate, because it then runs in its own module only.
    */
-  final List<ModuleInvocation> moduleCalls() {
+  private List<ModuleInvocation> moduleCalls() {
     MavenModule called = module();
     return isDelegate || !called.isCommandLineInvocation()
         ? List.of()
@@ -151,14 +152,14 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     List<ModuleInvocation> calls = moduleCalls();
     if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
       if (!isSkipped(goal, goal, isGoalSkipped)) {
-        work.runOn(called);
+        runHere(work);
       }
       return;
     }
     List<String> failures = new ArrayList<>();
     for (ModuleInvocation call : calls) {
       try {
-        executeInModule(call);
+        executeInModule(call, AbstractGoalMojo::run);
       } catch (TaskFailureException e) {
         failures.add(e.getMessage());
       }
@@ -187,24 +188,59 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       throws TaskExecutionException, TaskFailureException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (manifests != null && !skip && !isSkippedHere) {
-      work.runOn(module());
+      runHere(work);
     } else if (manifests != null
         && session.getUserProperties().containsKey("kafka-k3s.manifests")) {
       if (!isSkippedInAllModules(goal, type, isGoalSkipped)) {
-        work.runOn(module());
+        runHere(work);
       }
     } else {
       forEachModule(goal, isSkippedHere, work);
     }
   }
 
-  /** Executes this goal for one module, using the parameters from that module's POM. */
-  final void executeInModule(ModuleInvocation call)
+  /**
+   * Runs a goal that works on a single cluster, which {@link ClusterChoice} selects. The action
+   * must check the skip properties.
+   *
+   * @param type the class of this goal
+   * @param isGoalSkipped reads the goal's own skip flag from an instance of the goal
+   * @param work receives an instance of the goal with the parameters of the cluster's execution
+   */
+  final <T extends AbstractGoalMojo> void forSingleCluster(
+      Class<T> type, Predicate<T> isGoalSkipped, GoalAction<T> work)
+      throws TaskExecutionException, TaskFailureException {
+    List<ModuleInvocation> enabled = new ArrayList<>();
+    for (ModuleInvocation call : moduleCalls()) {
+      if (!isSkippedIn(call, type, isGoalSkipped)) {
+        enabled.add(call);
+      }
+    }
+    Optional<ModuleInvocation> chosen = new ClusterChoice(module()).choose(enabled);
+    if (chosen.isEmpty()) {
+      runHere(module -> work.runOn(type.cast(this)));
+      return;
+    }
+    executeInModule(chosen.get(), goal -> goal.runHere(module -> work.runOn(type.cast(goal))));
+  }
+
+  /** Runs an action with the parameters of this instance. */
+  final void runHere(GoalAction<MavenModule> work)
+      throws TaskExecutionException, TaskFailureException {
+    module().commandLine().warnAboutPomOverrides();
+    work.runOn(module());
+  }
+
+  /**
+   * Runs an action on an instance of this goal for one module, using the parameters from that
+   * module's POM.
+   */
+  private void executeInModule(ModuleInvocation call, GoalAction<AbstractGoalMojo> work)
       throws TaskExecutionException, TaskFailureException {
     MojoExecution its = executionOf(call);
     AbstractGoalMojo goal = createConfiguredMojo(call, its);
     try {
-      goal.run();
+      work.runOn(goal);
     } finally {
       plugins.releaseMojo(goal, its);
     }

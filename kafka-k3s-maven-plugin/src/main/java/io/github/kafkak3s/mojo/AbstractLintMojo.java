@@ -46,6 +46,6 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
   private File baseline;
 
   final LintInput lintInput() {
-    return new LintInput(file, outputDirectory, environment, manifests, nodes, failOn, baseline);
+    return new LintInput(file, outputDirectory, environment(), manifests, nodes, failOn, baseline);
   }
 }

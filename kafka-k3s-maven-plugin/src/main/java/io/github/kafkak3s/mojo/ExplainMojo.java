@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
-import org.apache.maven.project.MavenProject;
 
 /**
  * Prints the documentation of a lint rule, or a page of the manual. A rule's documentation
@@ -65,41 +64,34 @@ public final class ExplainMojo extends AbstractClusterMojo {
       new SchemaTask(schema).run();
       return;
     }
-    new ExplainTask(module(), environment, pod, this::stepsPerModule, this::stepsPerCluster)
-        .run(rule, page);
+    new ExplainTask(module(), environment(), pod, this::stepsPerCluster).run(rule, page);
   }
 
-  /** Returns a step for the default kafka.yaml and output directory of each module. */
-  private List<CompileStep> stepsPerModule() {
-    List<CompileStep> steps = new ArrayList<>();
-    for (MavenProject project : module().session().getProjects()) {
-      MavenModule module = module().forProject(project);
-      steps.add(
-          project == module().project()
-              ? new CompileStep(module, file, outputDirectory, null)
-              : new CompileStep(
-                  module,
-                  null,
-                  module
-                      .pom()
-                      .outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID)
-                      .toFile(),
-                  null));
-    }
-    return steps;
-  }
-
-  /** Returns a step for every kafka.yaml that a module is configured to compile. */
+  /** Returns a step for each kafka.yaml that {@code generate} would compile. */
   private List<CompileStep> stepsPerCluster() {
     List<CompileStep> steps = new ArrayList<>();
-    for (MavenProject project : module().session().getProjects()) {
-      MavenModule module = module().forProject(project);
-      PomConfiguration pom = module.pom();
-      for (String id : pom.executionIdsPerCluster()) {
-        steps.add(new CompileStep(
-            module, pom.kafkaYamlPath(id).toFile(), pom.outputDirectoryOf(id).toFile(), null));
+    for (ModuleInvocation call : ModuleInvocation.expandPerModule(module())) {
+      CompileStep step = stepOf(call);
+      if ((module().isOnlyModule() || step.findOwningModule().isEmpty())
+          && steps.stream()
+              .noneMatch(other -> other.file().equals(step.file())
+                  && other.outputDirectory().equals(step.outputDirectory()))) {
+        steps.add(step);
       }
     }
     return steps;
+  }
+
+  private CompileStep stepOf(ModuleInvocation call) {
+    if (call.isCurrentInvocation(module())) {
+      return new CompileStep(module(), file, outputDirectory, null);
+    }
+    MavenModule module = module().forProject(call.project());
+    PomConfiguration pom = module.pom();
+    return new CompileStep(
+        module,
+        call.kafkaYaml(module).toFile(),
+        pom.outputDirectoryOf(call.executionId()).toFile(),
+        null);
   }
 }

@@ -44,6 +44,10 @@ public final class ForwardMojo extends AbstractClusterMojo {
 
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
+    forSingleCluster(ForwardMojo.class, goal -> goal.skipForward, ForwardMojo::forwardPorts);
+  }
+
+  private void forwardPorts() throws TaskExecutionException, TaskFailureException {
     if (!isSkipped("forward", "forward", skipForward)) {
       KafkaJarsProvider jars = KafkaJarsResolver.provider(repositorySystem, module(), file, null);
       new ForwardTask(jars, context, user, forwardPort).run(createCompileStep(module(), null));

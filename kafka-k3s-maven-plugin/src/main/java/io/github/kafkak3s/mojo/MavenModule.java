@@ -8,6 +8,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,20 @@ record MavenModule(TaskLog log, MavenSession session, MavenProject project, Mojo
   /** Returns this plugin's configuration in the module's POM. */
   PomConfiguration pom() {
     return new PomConfiguration(project, plugin().getPluginLookupKey());
+  }
+
+  CommandLineOptions commandLine() {
+    return new CommandLineOptions(this);
+  }
+
+  // The cast is safe, because only this method uses the key.
+  @SuppressWarnings("unchecked")
+  @Override
+  public Map<List<String>, List<Path>> filesByCluster() {
+    return (Map<List<String>, List<Path>>) session
+        .getRequest()
+        .getData()
+        .computeIfAbsent(PROPERTY_PREFIX + "filesByCluster", key -> new HashMap<>());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.kafkak3s.tasks.KafkaYaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.maven.project.MavenProject;
 
 /**
@@ -35,12 +36,28 @@ record ModuleInvocation(MavenProject project, String executionId) {
     }
     List<ModuleInvocation> calls = new ArrayList<>();
     for (MavenProject each : some.isEmpty() ? modules : some) {
-      List<String> ids = file == null && id.equals(PomConfiguration.CLI_EXECUTION_ID)
-          ? invokingModule.forProject(each).pom().executionIdsPerCluster()
+      List<String> ids = id.equals(PomConfiguration.CLI_EXECUTION_ID)
+          ? selectExecutions(invokingModule.forProject(each))
           : List.of(id);
       ids.forEach(execution -> calls.add(new ModuleInvocation(each, execution)));
     }
     return calls;
+  }
+
+  /** Returns the ids of a module's executions for the file and environment on the command line. */
+  private static List<String> selectExecutions(MavenModule module) {
+    PomConfiguration pom = module.pom();
+    CommandLineOptions options = module.commandLine();
+    Optional<Path> file =
+        options.find("file").map(name -> module.paths().base().resolve(name).normalize());
+    if (file.isPresent() && options.find("outputDirectory").isPresent()) {
+      return List.of(PomConfiguration.CLI_EXECUTION_ID);
+    }
+    List<String> ids = pom.executionIdsPerCluster().stream()
+        .filter(id -> file.isEmpty() || file.get().equals(pom.kafkaYamlPath(id)))
+        .flatMap(id -> pom.executionIdsPerEnvironment(id, options.find("environment")).stream())
+        .toList();
+    return ids.isEmpty() ? List.of(PomConfiguration.CLI_EXECUTION_ID) : ids;
   }
 
   /**
@@ -51,6 +68,16 @@ record ModuleInvocation(MavenProject project, String executionId) {
     return module.getBasedir() != null
         && !Path.of(file).isAbsolute()
         && KafkaYaml.exists(module.getBasedir().toPath().resolve(file));
+  }
+
+  /** Returns the path of the kafka.yaml that this invocation was selected for. */
+  Path kafkaYaml(MavenModule invokingModule) {
+    MavenModule module = invokingModule.forProject(project);
+    return module
+        .commandLine()
+        .find("file")
+        .map(file -> module.paths().base().resolve(file).normalize())
+        .orElseGet(() -> module.pom().kafkaYamlPath(executionId));
   }
 
   /** Returns whether this is the invocation that Maven itself has already configured. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.model.Plugin;
 import org.apache.maven.model.PluginExecution;
@@ -76,9 +77,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    * there are other executions to run.
    */
   List<String> executionIdsPerCluster() {
-    List<PluginExecution> keeping = plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
-        .filter(each -> each.getGoals().stream().anyMatch(MANIFEST_GOALS::contains))
-        .toList();
+    List<PluginExecution> keeping = manifestExecutions();
     if (keeping.isEmpty() || hasExecution(CLI_EXECUTION_ID)) {
       return List.of(CLI_EXECUTION_ID);
     }
@@ -139,6 +138,53 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return configuration(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
   }
 
+  /** Returns a parameter as it would be written on the command line, with commas between items. */
+  Optional<String> parameterText(String executionId, String parameter) {
+    return parameterValue(executionId, parameter)
+        .or(() -> configuration(executionId)
+            .map(dom -> dom.getChild(parameter))
+            .map(list -> Arrays.stream(list.getChildren())
+                .map(Xpp3Dom::getValue)
+                .collect(Collectors.joining(","))))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** Returns whether an execution has the value that the POM sets for all goals of the plugin. */
+  boolean inheritsParameter(String executionId, String parameter) {
+    Optional<String> shared = plugin()
+        .map(plugin -> (Xpp3Dom) plugin.getConfiguration())
+        .map(dom -> dom.getChild(parameter))
+        .map(Xpp3Dom::getValue);
+    return shared.isPresent() && shared.equals(parameterValue(executionId, parameter));
+  }
+
+  /**
+   * Returns the executions that together cover the requested environment of an execution's cluster.
+   * A POM may have one execution for each environment of the same kafka.yaml.
+   *
+   * @param requested the environment on the command line; empty for all environments
+   */
+  List<String> executionIdsPerEnvironment(String executionId, Optional<String> requested) {
+    if (executionId.equals(CLI_EXECUTION_ID)) {
+      return List.of(executionId);
+    }
+    Map<Optional<String>, String> idsByEnvironment = new LinkedHashMap<>();
+    for (PluginExecution each : manifestExecutions()) {
+      if (clusterKey(each.getId()).equals(clusterKey(executionId))) {
+        idsByEnvironment.putIfAbsent(parameterValue(each.getId(), "environment"), each.getId());
+      }
+    }
+    String covering =
+        idsByEnvironment.getOrDefault(requested, idsByEnvironment.get(Optional.<String>empty()));
+    return covering == null ? List.copyOf(idsByEnvironment.values()) : List.of(covering);
+  }
+
+  private List<PluginExecution> manifestExecutions() {
+    return plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
+        .filter(each -> each.getGoals().stream().anyMatch(MANIFEST_GOALS::contains))
+        .toList();
+  }
+
   Path outputDirectoryOf(String executionId) {
     return resolvePathParameter(
         executionId, "outputDirectory", CompileStep.DEFAULT_OUTPUT_DIRECTORY);
@@ -154,7 +200,8 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   private Path resolvePathParameter(String executionId, String parameter, String defaultPath) {
     Path base =
         project.getBasedir() == null ? Path.of("") : project.getBasedir().toPath();
-    return base.resolve(parameterValue(executionId, parameter).orElse(defaultPath))
+    return base.resolve(parameterValue(executionId, parameter)
+            .orElse(project.getProperties().getProperty("kafka-k3s." + parameter, defaultPath)))
         .toAbsolutePath()
         .normalize();
   }

@@ -2,11 +2,13 @@ package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.KafkaYaml;
 import io.github.kafkak3s.tasks.LocalBrokers;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -66,9 +68,10 @@ public final class StartMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module);
+    module.commandLine().warnAboutPomOverrides();
     CompileStep step = createCompileStep(module, outputDirectory);
     String subject = step.kafkaYamlDisplayPath()
-        + (environment == null ? "" : ", environment " + environment)
+        + (environment() == null ? "" : ", environment " + environment())
         + (localNodes == null ? "" : ", as a single node")
         + (localPort == null ? "" : ", at port " + localPort);
     @SuppressWarnings("unchecked")
@@ -80,6 +83,7 @@ public final class StartMojo extends AbstractLocalMojo {
     }
     Optional<Compilation> compilation = step.compileAndPrintFindings("start");
     if (compilation.isEmpty()) {
+      reportClusterOfOtherExecution(module);
       return;
     }
     LocalBrokers brokers = createStartTask(module).start(step, compilation.get(), "local");
@@ -106,5 +110,27 @@ public final class StartMojo extends AbstractLocalMojo {
         .info("The system property " + properties.usersPropertyName()
             + " names the directory with the client configuration of each user: "
             + step.paths().displayPath(each) + "/<name>.properties"));
+  }
+
+  /**
+   * Reports a cluster that this goal misses, because only another execution names its file. A goal
+   * that is bound to a phase only warns, because a parent POM may bind it in every module.
+   */
+  private void reportClusterOfOtherExecution(MavenModule module) throws TaskFailureException {
+    for (String id : module.pom().executionIdsPerCluster()) {
+      Path other = module.pom().kafkaYamlPath(id);
+      if (KafkaYaml.exists(other)) {
+        String message =
+            "%s was not started, because only the execution \"%s\" names it. Add the start and stop goals to that execution, or run: %s"
+                .formatted(
+                    module.paths().displayPath(other),
+                    id,
+                    module.goalCommand("start@" + id, Map.of()));
+        if (module.isCommandLineInvocation()) {
+          throw new TaskFailureException(message);
+        }
+        getLog().warn(message);
+      }
+    }
   }
 }

@@ -42,6 +42,12 @@ public interface BuildModule {
   /** Returns a lock that all modules of a parallel build share. */
   Object buildLock();
 
+  /**
+   * Returns the files that the build has compiled so far, by the identity of their clusters. All
+   * modules share the map, so hold {@link #buildLock} while you use it.
+   */
+  Map<List<String>, List<Path>> filesByCluster();
+
   /** Returns the plugin's build directory, normally {@code target/kafka-k3s}. */
   Path buildDirectory();
 
