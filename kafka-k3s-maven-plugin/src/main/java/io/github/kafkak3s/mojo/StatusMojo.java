@@ -67,9 +67,34 @@ public final class StatusMojo extends AbstractGoalMojo {
 
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
+    if (hasExplicitManifests()) {
+      runHere(module -> reportStatus(status));
+      return;
+    }
+    // A path on the command line is relative to the project in which Maven was started.
+    forSingleCluster(
+        StatusMojo.class,
+        goal -> goal.skipStatus,
+        goal -> goal.reportStatus(status == null ? goal.status : status));
+  }
+
+  private boolean hasExplicitManifests() {
+    return manifests != null
+        || module().commandLine().find("outputDirectory").isPresent()
+        || (status != null && StatusTask.hasSavedManifests(status));
+  }
+
+  private void reportStatus(File savedOutput) throws TaskExecutionException, TaskFailureException {
     if (!isSkipped("status", "status", skipStatus)) {
       new StatusTask(
-              module(), outputDirectory, manifests, environment, context, status, wait, failOn)
+              module(),
+              outputDirectory,
+              manifests,
+              module().commandLine().selectEnvironment(environment),
+              context,
+              savedOutput,
+              wait,
+              failOn)
           .run();
     }
   }

@@ -17,6 +17,8 @@ import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.InjectMojo;
 import org.apache.maven.api.plugin.testing.MojoParameter;
 import org.apache.maven.api.plugin.testing.MojoTest;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,12 @@ import org.junit.jupiter.api.Test;
 class GoalsTest {
   @Inject
   private Log log;
+
+  @Inject
+  private MavenSession session;
+
+  @Inject
+  private MojoExecution execution;
 
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
@@ -79,6 +87,8 @@ class GoalsTest {
   @InjectMojo(goal = "explain", pom = "pom.xml")
   @MojoParameter(name = "page", value = "replace-a-disk")
   void explainPrintsManualPage(ExplainMojo explain) throws Exception {
+    when(session.getExecutionRootDirectory()).thenReturn(".");
+    when(execution.getExecutionId()).thenReturn(PomConfiguration.CLI_EXECUTION_ID);
     when(log.isInfoEnabled()).thenReturn(true);
     explain.execute();
     verify(log).info("# Replace a lost disk or node");

@@ -135,7 +135,7 @@ public record CompileStep(
    * is the module that contains the file and configures it in its POM. Returns empty if this module
    * contains the file or already has manifests for it.
    */
-  private Optional<String> findOwningModule() {
+  public Optional<String> findOwningModule() {
     if (!isFileConfigured || file.startsWith(paths().base())) {
       return Optional.empty();
     }
@@ -260,7 +260,9 @@ public record CompileStep(
       }
       return Optional.empty();
     }
-    return compile(committed, findings);
+    Optional<Compilation> compilation = compile(committed, findings);
+    compilation.ifPresent(new SelectionNotices(this)::print);
+    return compilation;
   }
 
   private Optional<Compilation> compile(CommittedBundles deployedBundles, Findings findings) {

@@ -14,17 +14,12 @@ import java.util.function.Supplier;
  * Prints a rule's documentation or a page of the manual, adapted to the clusters of the build. Each
  * parameter of the goal is null if it is not set.
  *
- * @param modules the default kafka.yaml and output directory of each module; called only for a page
+ * @param clusters every kafka.yaml of the build, with its output directory; called only for a page
  *     that shows the names of a cluster
- * @param clusters every kafka.yaml that a module is configured to compile, with its output
- *     directory; called only for the GitOps page
  */
 public record ExplainTask(
-    BuildModule module,
-    String environment,
-    String pod,
-    Supplier<List<CompileStep>> modules,
-    Supplier<List<CompileStep>> clusters) {
+    BuildModule module, String environment, String pod, Supplier<List<CompileStep>> clusters) {
+
   public void run(String rule, String page) throws TaskFailureException {
     if (page != null) {
       printPage(page);
@@ -57,7 +52,7 @@ public record ExplainTask(
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
   private List<CommittedManifests> findClustersOfAllModules() {
     Map<Path, List<CommittedManifests>> byDirectory = new LinkedHashMap<>();
-    for (CompileStep step : modules.get()) {
+    for (CompileStep step : clusters.get()) {
       byDirectory.computeIfAbsent(
           step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
     }

@@ -37,6 +37,11 @@ public record StatusTask(
     File status,
     String waitSeconds,
     String failOn) {
+  /** Returns whether a directory of saved kubectl output includes the committed manifests. */
+  public static boolean hasSavedManifests(File savedOutput) {
+    return new File(savedOutput, SavedKubectlOutput.COMMITTED_DIRECTORY).isDirectory();
+  }
+
   public void run() throws TaskFailureException {
     Optional<Severity> lowest = GoalParameters.parseFailOn(failOn).orElse(Optional.empty());
     Optional<Duration> timeout = waitSeconds == null
