@@ -97,7 +97,7 @@ class PackageDependenciesTest {
           "java..");
 
   @ArchTest
-  static final ArchRule backupProgramUsesOnlyKafkaClients = noClasses()
+  static final ArchRule backupProgramUsesOnlyLibrariesOfKafkaImage = noClasses()
       .that()
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "backup..")
       .should()
@@ -107,6 +107,7 @@ class PackageDependenciesTest {
           ROOT_PACKAGE_PREFIX + "provision..",
           ROOT_PACKAGE_PREFIX + "program..",
           "org.apache.kafka..",
+          "com.fasterxml.jackson..",
           "java..");
 
   @ArchTest
