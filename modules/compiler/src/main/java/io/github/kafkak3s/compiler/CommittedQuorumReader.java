@@ -87,6 +87,7 @@ final class CommittedQuorumReader {
         replicas,
         isReplicated,
         isGuardedByPolicy,
-        PlacementReader.read(allConfigMaps, replicas));
+        PlacementReader.read(allConfigMaps, replicas),
+        CommittedRetentionReader.read(allConfigMaps));
   }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone
  *     decide which controllers may format an empty disk, without an automatic check
  * @param placement the committed brokers and the replication factors of declared topics
+ * @param retention the committed retention of declared topics
  */
 public record CommittedQuorumState(
     Map<String, String> voters,
@@ -24,10 +25,18 @@ public record CommittedQuorumState(
     int defaultReplicationFactor,
     boolean addsReplicasToExistingTopics,
     boolean usesOnlyFormatPolicy,
-    CommittedPlacement placement) {
+    CommittedPlacement placement,
+    CommittedRetention retention) {
   /** The empty quorum, for a cluster that has no committed bundle. */
   public static final CommittedQuorumState NONE = new CommittedQuorumState(
-      Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false, CommittedPlacement.NONE);
+      Map.of(),
+      false,
+      Set.of(),
+      Integer.MAX_VALUE,
+      false,
+      false,
+      CommittedPlacement.NONE,
+      CommittedRetention.NONE);
 
   public CommittedQuorumState {
     voters = Map.copyOf(voters);

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * A view of a generated bundle's {@link ManifestModel}, indexed for comparing two versions of a
  * cluster.
  */
-final class IndexedBundle {
+public final class IndexedBundle {
   private static final String RELEASE_VERSION_FLAG = "--release-version=";
   private static final String REFORMAT_PREFIX = "reformat=";
 
@@ -113,7 +113,7 @@ final class IndexedBundle {
   }
 
   /** Returns a new map of all objects by their API identity. */
-  Map<String, K8sObject> objects() {
+  public Map<String, K8sObject> objects() {
     Map<String, K8sObject> objects = new TreeMap<>();
     model.set().objects().forEach(object -> objects.put(object.id(), object));
     return objects;
@@ -130,7 +130,7 @@ final class IndexedBundle {
   }
 
   /** Returns whether the restarter updates the pods, one at a time across all StatefulSets. */
-  boolean hasRestarter() {
+  public boolean hasRestarter() {
     return statefulSets.values().stream()
         .anyMatch(set -> set.annotations().containsKey(Workload.ROLLOUT_ANNOTATION));
   }
@@ -139,12 +139,12 @@ final class IndexedBundle {
     return !model.set().ofKind("PodDisruptionBudget").isEmpty();
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return statefulSets.values().stream().anyMatch(Workload::isStopped);
   }
 
   /** Returns the StatefulSets by name. */
-  Map<String, K8sObject> statefulSets() {
+  public Map<String, K8sObject> statefulSets() {
     return statefulSets;
   }
 
@@ -163,7 +163,7 @@ final class IndexedBundle {
   }
 
   /** Returns the PVC templates of a StatefulSet by name, in order. */
-  static Map<String, YamlMap> pvcTemplatesOf(K8sObject statefulSet) {
+  public static Map<String, YamlMap> pvcTemplatesOf(K8sObject statefulSet) {
     Map<String, YamlMap> claims = new LinkedHashMap<>();
     for (YamlMap claim : statefulSet.node().mapsAt("spec", "volumeClaimTemplates")) {
       claims.put(claim.textAt("metadata", "name"), claim);
@@ -179,12 +179,12 @@ final class IndexedBundle {
   }
 
   /** Returns the Kafka nodes by pod name. */
-  Map<String, KafkaNode> nodes() {
+  public Map<String, KafkaNode> nodes() {
     return nodes;
   }
 
   /** Returns a new map of the Kafka nodes with the given role, by pod name. */
-  Map<String, KafkaNode> nodes(Role role) {
+  public Map<String, KafkaNode> nodes(Role role) {
     Map<String, KafkaNode> with = new TreeMap<>(nodes);
     with.values().removeIf(node -> !node.roles().contains(role));
     return with;
@@ -244,7 +244,7 @@ final class IndexedBundle {
   }
 
   /** Returns the Kafka release, if it can be derived from the image. */
-  Optional<KafkaRelease> release() {
+  public Optional<KafkaRelease> release() {
     return nodes.values().stream()
         .filter(KafkaNode::isReleaseKnown)
         .map(KafkaNode::release)
@@ -296,12 +296,12 @@ final class IndexedBundle {
   }
 
   /** Returns the provisioner's desired state, which is empty if there is no provisioner. */
-  StateFile desiredState() {
+  public StateFile desiredState() {
     return desiredState;
   }
 
   /** Returns the Secrets that the generated pods need and that the bundle does not provide. */
-  Set<String> missingSecretNames() {
+  public Set<String> missingSecretNames() {
     Set<String> needed = model.workloads().stream()
         .filter(workload -> workload.object().labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
         .flatMap(workload -> ObjectReference.findAllIn(workload).stream())
@@ -351,7 +351,7 @@ final class IndexedBundle {
   /**
    * Returns {@code namespace/cluster} from the StatefulSets, or an empty string if there are none.
    */
-  String namespacedClusterName() {
+  public String namespacedClusterName() {
     return statefulSets.values().stream()
         .findFirst()
         .map(set ->
