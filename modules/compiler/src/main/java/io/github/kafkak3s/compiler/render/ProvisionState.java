@@ -71,6 +71,7 @@ public final class ProvisionState {
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
     });
     appendReplicaMoves(cluster, text);
+    RetentionState.appendState(cluster, text);
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));

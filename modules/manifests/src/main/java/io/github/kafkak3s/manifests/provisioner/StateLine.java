@@ -49,6 +49,10 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     THROTTLE,
     /** {@code topic orders partitions=12 replicas=3 retention.ms=1000}: a declared topic. */
     TOPIC,
+    /** {@code inherited brokers=0,1,2 retention.ms=604800000}: the declared retention defaults. */
+    INHERITED,
+    /** {@code replaces orders time=-1 id=3fa9c1d2e4b5}: a request to lower a retention limit. */
+    REPLACES,
     /** {@code login scram-sha-512}: the users' authentication method. */
     LOGIN,
     /** {@code user shop}, with optional quotas: a declared user. */
