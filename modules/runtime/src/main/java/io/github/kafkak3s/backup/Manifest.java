@@ -142,6 +142,15 @@ final class Manifest {
       return tree.has("compacted");
     }
 
+    /** Returns whether a restore had suspended the topic's retention. */
+    boolean isRetentionSuspended() {
+      return tree.has("suspended");
+    }
+
+    void markRetentionSuspended() {
+      tree.put("suspended", true);
+    }
+
     void markCompacted() {
       tree.put("compacted", true);
     }

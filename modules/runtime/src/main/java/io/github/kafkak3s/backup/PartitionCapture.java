@@ -123,6 +123,9 @@ final class PartitionCapture {
           .orElseThrow();
       Manifest.Topic saved = manifest.addTopic(
           topic.name(), topic.topicId().toString(), topic.partitions().size(), replicas, config);
+      if (ledger.get(BackupLedger.holdKey(topic.name())).isPresent()) {
+        saved.markRetentionSuspended();
+      }
       String policy = configs.get(resource).get("cleanup.policy").value();
       if (config.getOrDefault("cleanup.policy", policy).contains("compact")) {
         saved.markCompacted();

@@ -94,7 +94,7 @@ final class Retention {
       boolean wouldDelete = exceedsSizeLimit(topic)
           || topic.partitions().stream()
               .anyMatch(each -> retained.getOrDefault(each, 0L) > topic.startOffset(each));
-      boolean staysSuspended = wouldDelete && !settings.allows(Settings.Waiver.EXPIRED_RECORDS);
+      boolean staysSuspended = wouldDelete && mayStaySuspended(topic);
       List<AlterConfigOp> operations = new ArrayList<>();
       for (String name : SUSPENDED.keySet()) {
         String value = staysSuspended && !name.equals(POLICY)
@@ -112,6 +112,14 @@ final class Retention {
       Requests.retry(() -> admin.incrementalAlterConfigs(changes).all().get());
       ledger.write(holds);
     }
+  }
+
+  /** An automatic restore only continues a suspension, because no commit would end a new one. */
+  private boolean mayStaySuspended(TopicToRestore topic) {
+    if (settings.isAutomaticRestore()) {
+      return topic.backedUpTopic().isRetentionSuspended();
+    }
+    return !settings.allows(Settings.Waiver.EXPIRED_RECORDS);
   }
 
   /**

@@ -153,16 +153,12 @@ final class Settings {
         : "add " + names + " to restore.allowPartial.";
   }
 
-  /**
-   * Returns the settings for restoring all topics without a {@code restore} in kafka.yaml.
-   * Retention cannot stay suspended then, because no later commit would resume it.
-   */
+  /** Returns the settings for restoring all topics without a {@code restore} in kafka.yaml. */
   Settings forAutomaticRestore(Instant restorePoint) {
     PropertyTree copy = new PropertyTree();
     tree.toMap().forEach(copy::put);
     copy.put("restore/id", Recovery.RESTORE_ID);
     copy.put("restore/before", restorePoint);
-    copy.put("restore/allow/" + Waiver.EXPIRED_RECORDS.yamlName(), true);
     return new Settings(copy, client);
   }
 

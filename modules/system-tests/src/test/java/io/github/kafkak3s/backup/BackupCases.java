@@ -140,8 +140,10 @@ final class BackupCases {
     ChildProcess writer = cluster.startWorkload("write", TOPICS);
     writeHistory();
     written = writer.awaitOutput(BackupWorkload.READY_MESSAGE).output();
-    cluster.startBackupProgram("backup", 0, PASSWORD).awaitExit(0);
+    // Both brokers find no repository, and only one of them may create it.
+    ChildProcess first = cluster.startBackupProgram("backup", 0, PASSWORD);
     cluster.startBackupProgram("backup", 1, PASSWORD).awaitExit(0);
+    first.awaitExit(0);
     restorePoint = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     writer.kill();
     assertNoLinks();

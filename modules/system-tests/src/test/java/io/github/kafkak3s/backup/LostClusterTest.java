@@ -274,7 +274,7 @@ class LostClusterTest {
 
   @Test
   @Order(11)
-  void suspendsRetentionIfDefaultSizeLimitWasLowered() throws Exception {
+  void suspendsRetentionAtLoweredSizeLimitAlsoAcrossLoss() throws Exception {
     ConfigResource brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
     AlterConfigOp limit =
         new AlterConfigOp(new ConfigEntry("log.retention.bytes", "0"), AlterConfigOp.OpType.SET);
@@ -286,6 +286,10 @@ class LostClusterTest {
     assertContains(
         "exceed retention.bytes. Its retention is suspended",
         cluster.restore("restore/topic/in=in.copy"));
+    cluster.deleteTopics("in", "out", "out.copy");
+    cluster.backUp(0);
+    loseCluster();
+    cluster.run(0, "recover");
     assertEquals("-1", cluster.topicConfig("in.copy").get("retention.bytes"));
   }
 
