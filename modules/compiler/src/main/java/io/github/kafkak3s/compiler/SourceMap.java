@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler;
 
-import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.spec.Field;
+import io.github.kafkak3s.compiler.render.ObjectOrigin;
+import io.github.kafkak3s.compiler.render.RenderedObject;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -14,11 +14,15 @@ import io.github.kafkak3s.compiler.spec.SpecSection;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.JsonPointer;
+import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Maps a value in a generated object back to its source location in kafka.yaml: the key of the
@@ -26,8 +30,9 @@ import java.util.Map;
  * {@link PodSpecFields} record their own locations. Every other kafka.yaml field must be mapped in
  * this class, which {@code EveryFieldTest} enforces.
  */
-public record SourceMap(KafkaFile file) {
+public final class SourceMap {
   private static final String PROPERTY_NAME_REGEX = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";
+  private static final Pattern LOGGING_FILE_POINTER = Pattern.compile("/data/log4j2?\\.[a-z]+");
   private static final String CONTAINERS_PREFIX = "containers/";
   private static final String POD_SPEC_POINTER = "/spec/template/spec/";
 
@@ -44,6 +49,23 @@ public record SourceMap(KafkaFile file) {
       Map.entry("inter.broker.listener.name", "listeners"),
       Map.entry("controller.listener.names", "listeners"),
       Map.entry("early.start.listeners", "listeners"));
+
+  private final KafkaFile file;
+  private final Map<ObjectId, Source> sources = new HashMap<>();
+
+  private record ObjectId(String kind, String name) {}
+
+  private record Source(ObjectOrigin origin, String patchTarget) {}
+
+  SourceMap(KafkaFile file, List<RenderedObject> objects) {
+    this.file = file;
+    for (RenderedObject object : objects) {
+      ObjectId id = new ObjectId(
+          String.valueOf(object.tree().get("kind")),
+          String.valueOf(YamlTrees.valueAt(object.tree(), "metadata", "name")));
+      sources.put(id, new Source(object.origin(), object.patchTarget()));
+    }
+  }
 
   /**
    * A value in a generated object.
@@ -65,102 +87,83 @@ public record SourceMap(KafkaFile file) {
    * @param value the generated value that the finding points to
    */
   public SourceLocation locate(String field, String property, GeneratedValue value) {
-    SourceLocation patch = findPatchLocation(value);
-    if (patch != null) {
-      return patch;
+    Source source = sources.get(new ObjectId(value.kind(), value.name()));
+    if (source == null) {
+      return unrenderedValueLocation(value);
     }
+    Optional<SourceLocation> patch = findPatchLocation(source.patchTarget(), value);
+    if (patch.isPresent()) {
+      return patch.get();
+    }
+    ObjectOrigin origin = source.origin();
     if (!field.isEmpty()) {
-      String pool = poolNameOf(value.name(), value.kind().equals("ConfigMap") ? "-config" : "");
-      return fieldLocation(pool, field);
+      return fieldLocation(origin.pool(), field);
     }
     if (value.pointer().startsWith("/metadata")) {
-      return metadataLocation(value);
+      return metadataLocation(origin, value);
     }
-    if (matchesPatchTarget(value.name(), file.name() + "-restore")
-        && isSetInSpec(KafkaSpec.RESTORE)) {
-      return nearestKeyLocation("spec", "restore");
+    return findPodFieldLocation(origin, value)
+        .orElseGet(() -> componentLocation(origin, property, value));
+  }
+
+  /** Returns the location of a value that the renderer did not write, as in kustomization.yaml. */
+  private SourceLocation unrenderedValueLocation(GeneratedValue value) {
+    if (!value.kind().equals("Kustomization")) {
+      return nearestKeyLocation("spec");
     }
-    if (belongsToBackup(value)) {
-      return nearestKeyLocation("spec", "backup");
-    }
-    if (value.pointer().startsWith(POD_SPEC_POINTER)) {
-      Located<Object> passed =
-          podFields(value).get(JsonPointer.tokens(value.pointer()).get(3));
-      if (passed != null) {
-        return passed.location();
-      }
-    }
-    if (belongsToRestarter(value)) {
-      return value.pointer().endsWith("/image")
-          ? imageLocation()
-          : nearestKeyLocation("spec", "restarter");
-    }
-    return switch (value.kind()) {
-      case "StatefulSet" -> poolFieldLocation(poolNameOf(value.name(), ""), value);
-      case "ConfigMap" ->
-        value.name().contains("-provision")
-            ? topicOrUserLocation(value.text())
-            : configMapValueLocation(poolNameOf(value.name(), "-config"), property, value);
-      case "Kustomization" ->
-        value.pointer().startsWith("/images")
-            ? imageLocation()
-            : nearestKeyLocation("spec", "extraManifests");
-      case "Deployment" ->
-        value.name().endsWith("-provision")
-            ? topicsOrUsersLocation()
-            : nearestKeyLocation(
-                "spec", "metrics", value.pointer().endsWith("/image") ? "exporter" : "");
-      case "PodMonitor", "PrometheusRule" -> nearestKeyLocation("spec", "metrics");
-      case "PodDisruptionBudget" -> nearestKeyLocation("spec", "podDisruptionBudget");
-      case "NetworkPolicy" ->
-        nearestKeyLocation("spec", belongsToExporter(value) ? "metrics" : "networkPolicy");
-      case "Certificate" -> nearestKeyLocation("spec", "tls");
-      case "Service", "Gateway", "TLSRoute" -> nearestKeyLocation("spec", "listeners");
-      case "Namespace" -> nearestKeyLocation("spec", "namespace");
-      case "Job" -> topicsOrUsersLocation();
-      default -> nearestKeyLocation("spec");
+    return value.pointer().startsWith("/images")
+        ? imageLocation()
+        : nearestKeyLocation("spec", "extraManifests");
+  }
+
+  private SourceLocation componentLocation(
+      ObjectOrigin origin, String property, GeneratedValue value) {
+    boolean isImage = value.pointer().endsWith("/image");
+    boolean isConfigMap = value.kind().equals("ConfigMap");
+    return switch (origin.component()) {
+      case CLUSTER -> nearestKeyLocation("spec");
+      case NAMESPACE -> nearestKeyLocation("spec", "namespace");
+      case NETWORK_POLICY -> nearestKeyLocation("spec", "networkPolicy");
+      case DISRUPTION_BUDGET -> nearestKeyLocation("spec", "podDisruptionBudget");
+      case LISTENERS -> nearestKeyLocation("spec", "listeners");
+      case POOL ->
+        isConfigMap
+            ? configMapValueLocation(origin.pool().orElseThrow(), property, value)
+            : statefulSetValueLocation(origin.pool().orElseThrow(), value);
+      case RESTARTER -> isImage ? imageLocation() : nearestKeyLocation("spec", "restarter");
+      case CERTIFICATES -> nearestKeyLocation("spec", "tls");
+      case METRICS ->
+        isImage
+            ? nearestKeyLocation("spec", "metrics", "exporter")
+            : nearestKeyLocation("spec", "metrics");
+      case PROVISIONER -> isConfigMap ? topicOrUserLocation(value.text()) : topicsOrUsersLocation();
+      case BACKUP -> nearestKeyLocation("spec", "backup");
+      case RESTORE -> nearestKeyLocation("spec", "restore");
     };
+  }
+
+  private Optional<SourceLocation> findPodFieldLocation(ObjectOrigin origin, GeneratedValue value) {
+    if (!value.pointer().startsWith(POD_SPEC_POINTER)) {
+      return Optional.empty();
+    }
+    String field = JsonPointer.tokens(value.pointer()).get(3);
+    return Optional.ofNullable(podFields(origin).get(field)).map(Located::location);
   }
 
   /** Returns the pod spec fields that kafka.yaml passes through to an object's pods. */
-  private Map<String, Located<Object>> podFields(GeneratedValue value) {
-    if (value.kind().equals("StatefulSet")) {
-      Located<PoolSpec> pool =
-          file.spec().value(KafkaSpec.NODE_POOLS).get(poolNameOf(value.name(), ""));
-      return pool == null ? Map.of() : pool.value().podFields();
-    }
-    return belongsToExporter(value)
-        ? file.spec()
-            .optionalValue(KafkaSpec.METRICS)
-            .map(SpecSection::podFields)
-            .orElse(Map.of())
-        : PodSpecFields.provisionerSchedulingFields(file.spec());
-  }
-
-  private boolean belongsToBackup(GeneratedValue value) {
-    return isSetInSpec(KafkaSpec.BACKUP)
-        && (value.kind().equals("CronJob")
-            || value.name().equals(file.name() + "-backup")
-            || value.kind().equals("Job")
-                && matchesPatchTarget(value.name(), file.name() + "-check"));
-  }
-
-  private boolean belongsToRestarter(GeneratedValue value) {
-    String name = file.name() + "-restarter";
-    return switch (value.kind()) {
-      case "StatefulSet" ->
-        value.pointer().startsWith("/spec/updateStrategy") && isSetInSpec(KafkaSpec.RESTARTER);
-      case "ConfigMap" -> value.name().equals(name + "-program");
-      default -> value.name().equals(name);
+  private Map<String, Located<Object>> podFields(ObjectOrigin origin) {
+    KafkaSpec spec = file.spec();
+    return switch (origin.component()) {
+      case POOL ->
+        spec.value(KafkaSpec.NODE_POOLS)
+            .get(origin.pool().orElseThrow())
+            .value()
+            .podFields();
+      case METRICS ->
+        spec.optionalValue(KafkaSpec.METRICS).map(SpecSection::podFields).orElse(Map.of());
+      case PROVISIONER, RESTARTER -> PodSpecFields.provisionerSchedulingFields(spec);
+      default -> Map.of();
     };
-  }
-
-  private boolean isSetInSpec(Field<KafkaSpec, ?> field) {
-    return file.spec().find(field).isPresent();
-  }
-
-  private boolean belongsToExporter(GeneratedValue value) {
-    return value.name().equals(file.name() + "-exporter");
   }
 
   private SourceLocation topicsOrUsersLocation() {
@@ -191,63 +194,46 @@ public record SourceMap(KafkaFile file) {
         : nearestKeyLocation("spec", "version");
   }
 
-  /** Returns the location of the last patch operation that wrote the value, or null. */
-  private SourceLocation findPatchLocation(GeneratedValue value) {
-    SourceLocation found = null;
+  /** Returns the location of the last patch operation that wrote the value. */
+  private Optional<SourceLocation> findPatchLocation(String patchTarget, GeneratedValue value) {
+    Optional<SourceLocation> found = Optional.empty();
     for (PatchSpec patch : Located.withoutLocations(file.spec().value(KafkaSpec.PATCHES))) {
-      boolean isHere =
-          patch.value(PatchSpec.TARGET).value(PatchSpec.Target.KIND).equals(value.kind())
-              && matchesPatchTarget(
-                  value.name(), patch.value(PatchSpec.TARGET).value(PatchSpec.Target.NAME));
-      for (Located<PatchOperation> operation :
-          isHere ? patch.value(PatchSpec.PATCH) : List.<Located<PatchOperation>>of()) {
+      PatchSpec.Target target = patch.value(PatchSpec.TARGET);
+      if (!target.value(PatchSpec.Target.KIND).equals(value.kind())
+          || !target.value(PatchSpec.Target.NAME).equals(patchTarget)) {
+        continue;
+      }
+      for (Located<PatchOperation> operation : patch.value(PatchSpec.PATCH)) {
         String path = operation.value().path();
         if (!path.isEmpty() && (value.pointer() + "/").startsWith(path + "/")) {
-          found = operation.location();
+          found = Optional.of(operation.location());
         }
       }
     }
     return found;
   }
 
-  /**
-   * Returns whether a patch targets the named object, ignoring a hash suffix in the object's name.
-   */
-  private static boolean matchesPatchTarget(String name, String targetName) {
-    return name.equals(targetName)
-        || name.startsWith(targetName + "-")
-            && name.substring(targetName.length()).matches("-[0-9a-f]{10}");
-  }
-
-  private SourceLocation metadataLocation(GeneratedValue value) {
-    String pool = poolNameOf(value.name(), "");
-    boolean isNamedAfterPool = !pool.isEmpty() && !pool.equals(file.name());
-    if (value.pointer().startsWith("/metadata/name") && !value.pointer().contains("space")) {
-      return isNamedAfterPool ? poolFieldLocation(pool) : nearestKeyLocation("metadata", "name");
+  private SourceLocation metadataLocation(ObjectOrigin origin, GeneratedValue value) {
+    // A pool with the cluster's name adds nothing to the names of its objects.
+    Optional<String> pool = origin.pool().filter(name -> !name.equals(file.name()));
+    if (value.pointer().equals("/metadata/name") && pool.isPresent()) {
+      return poolFieldLocation(pool.get());
     }
     return nearestKeyLocation(JsonPointer.tokens(value.pointer()).toArray(String[]::new));
   }
 
-  /** Returns the pool that a generated object is named after, or an empty string. */
-  private String poolNameOf(String name, String suffix) {
-    for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
-      if (name.equals(Pool.objectName(file.name(), pool) + suffix)) {
-        return pool;
-      }
-    }
-    return "";
-  }
-
-  private SourceLocation poolFieldLocation(String pool, GeneratedValue value) {
+  private SourceLocation statefulSetValueLocation(String pool, GeneratedValue value) {
     List<String> steps = JsonPointer.tokens(value.pointer());
     String field = String.join("/", steps.subList(Math.min(1, steps.size()), steps.size()));
+    if (field.startsWith("updateStrategy")
+        && file.spec().find(KafkaSpec.RESTARTER).isPresent()) {
+      return nearestKeyLocation("spec", "restarter");
+    }
     if (field.startsWith("replicas")) {
       return poolFieldLocation(pool, "replicas");
     }
     if (field.startsWith("volumeClaimTemplates")) {
-      boolean isClass = field.contains("/storageClassName") || field.contains("/accessModes");
-      return poolFieldLocation(
-          pool, "storage", field.contains("/resources") ? "size" : isClass ? "class" : "");
+      return storageLocation(pool, field);
     }
     if (field.equals("template/metadata/annotations/kafka-k3s/restart")) {
       return file.tree().at("spec", "nodePools", pool, "restart") != null
@@ -262,6 +248,16 @@ public record SourceMap(KafkaFile file) {
     return field.startsWith("template/spec/")
         ? podFieldLocation(pool, field.substring("template/spec/".length()), value)
         : poolFieldLocation(pool);
+  }
+
+  private SourceLocation storageLocation(String pool, String field) {
+    if (field.contains("/resources")) {
+      return poolFieldLocation(pool, "storage", "size");
+    }
+    if (field.contains("/storageClassName") || field.contains("/accessModes")) {
+      return poolFieldLocation(pool, "storage", "class");
+    }
+    return poolFieldLocation(pool, "storage");
   }
 
   private SourceLocation podFieldLocation(String pool, String field, GeneratedValue value) {
@@ -309,18 +305,14 @@ public record SourceMap(KafkaFile file) {
 
   private SourceLocation configMapValueLocation(
       String pool, String property, GeneratedValue value) {
-    if (pool.isEmpty()) {
-      return nearestKeyLocation("spec");
+    if (LOGGING_FILE_POINTER.matcher(value.pointer()).matches()) {
+      return nearestKeyLocation("spec", "logging");
     }
-    if (!value.pointer().endsWith(".properties") || value.pointer().contains("log4j")) {
-      return value.pointer().contains("log4j")
-          ? nearestKeyLocation("spec", "logging")
-          : poolFieldLocation(pool);
+    if (!value.pointer().endsWith(".properties")) {
+      return poolFieldLocation(pool);
     }
-    String text = value.text();
-    int end = text.indexOf('=');
     String option =
-        property.matches(PROPERTY_NAME_REGEX) ? property : end < 0 ? text : text.substring(0, end);
+        property.matches(PROPERTY_NAME_REGEX) ? property : value.text().split("=", 2)[0];
     return propertyLocation(pool, option.strip());
   }
 
@@ -332,7 +324,7 @@ public record SourceMap(KafkaFile file) {
       return nearestKeyLocation("spec", "config", name);
     }
     if (FIELDS_BY_OPTION.containsKey(name)) {
-      return fieldLocation(pool, FIELDS_BY_OPTION.get(name));
+      return fieldLocation(Optional.of(pool), FIELDS_BY_OPTION.get(name));
     }
     if (name.contains("ssl.") || name.startsWith("config.providers")) {
       return nearestKeyLocation("spec", "tls");
@@ -360,19 +352,18 @@ public record SourceMap(KafkaFile file) {
    * Returns the source location of a field, which is either a cluster-level field or a field of the
    * given pool.
    */
-  private SourceLocation fieldLocation(String pool, String name) {
+  private SourceLocation fieldLocation(Optional<String> pool, String name) {
     return switch (name) {
       case "listeners", "podDisruptionBudget", "metrics" -> nearestKeyLocation("spec", name);
-      default -> poolFieldLocation(pool, name);
+      default ->
+        pool.map(each -> poolFieldLocation(each, name))
+            .orElseGet(() -> nearestKeyLocation("spec", "nodePools"));
     };
   }
 
   private SourceLocation poolFieldLocation(String pool, String... fields) {
-    List<String> path = new ArrayList<>(List.of("spec", "nodePools"));
-    if (!pool.isEmpty()) {
-      path.add(pool);
-      path.addAll(Arrays.asList(fields));
-    }
+    List<String> path = new ArrayList<>(List.of("spec", "nodePools", pool));
+    path.addAll(Arrays.asList(fields));
     return nearestKeyLocation(path.toArray(String[]::new));
   }
 

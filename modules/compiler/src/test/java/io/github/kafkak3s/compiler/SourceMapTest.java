@@ -1,12 +1,13 @@
 package io.github.kafkak3s.compiler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.spec.KafkaFile;
-import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import java.util.List;
+import io.github.kafkak3s.manifests.files.ManifestSet;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,42 +76,39 @@ class SourceMapTest {
           kafka: {replicas: 3, storage: {size: 10Gi}}
       """;
 
-  private static KafkaFile parseKafkaYaml(String text) {
+  private static Compilation compile(String text) {
     Findings findings = new Findings();
-    return KafkaFileReader.read("kafka.yaml", text, findings)
-        .orElseThrow(() -> new AssertionError(findings.sorted()))
-        .get(0);
+    Path base = Path.of("").toAbsolutePath();
+    return KafkaCompiler.compile(base, base.resolve("kafka.yaml"), text, Optional.empty(), findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()));
   }
 
   /** Returns the kafka.yaml text from a value's source location to the end of the line. */
   private static String sourceTextOf(
       String text, String field, String property, SourceMap.GeneratedValue value) {
-    SourceLocation location = new SourceMap(parseKafkaYaml(text)).locate(field, property, value);
+    SourceMap sourceMap = compile(text).sourceMaps().values().iterator().next();
+    SourceLocation location = sourceMap.locate(field, property, value);
     String line = text.lines().toList().get(location.line() - 1);
     return line.substring(location.column() - 1);
   }
 
   @Test
-  void mapsProvisionerValuesToPatchOrTopics() {
+  void mapsObjectWithHashedNameToItsPatchOrSection() {
     String text = MINIMAL_KAFKA_YAML + """
-          topics: {orders: {}}
+          backup: {repository: "s3:https://s3.example.org/kafka", secret: s3}
           patches:
-            - target: {kind: Job, name: kafka-provision}
+            - target: {kind: Job, name: kafka-check}
               patch:
                 - {op: add, path: /spec/template/spec/hostNetwork, value: true}
         """;
-    String name = "kafka-provision-0123abcdef";
-    assertEquals(
-        "topics: {orders: {}}",
-        sourceTextOf(
-            text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/backoffLimit", "10")));
-    assertEquals(
-        "topics: {orders: {}}",
-        sourceTextOf(
-            text,
-            "",
-            "",
-            new SourceMap.GeneratedValue("Deployment", "kafka-provision", "/spec/replicas", "")));
+    String name = ManifestSet.of(compile(text).bundles().get(0), "", new Findings())
+        .ofKind("Job")
+        .get(0)
+        .name();
+
+    assertTrue(sourceTextOf(
+            text, "", "", new SourceMap.GeneratedValue("Job", name, "/spec/backoffLimit", "10"))
+        .startsWith("backup:"));
     assertEquals(
         "{op: add, path: /spec/template/spec/hostNetwork, value: true}",
         sourceTextOf(
@@ -123,7 +121,7 @@ class SourceMapTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       Deployment | shop-provision | /spec/template/spec/nodeSelector/disk | | nodeSelector:
-      Job | shop-provision-0123abcdef | /spec/template/spec/tolerations/0 | | tolerations:
+      Deployment | shop-provision | /spec/template/spec/tolerations/0 | | tolerations:
       Deployment | shop-provision | /spec/template/spec/priorityClassName | | topics:
       Deployment | shop-exporter | /spec/template/spec/nodeSelector | | metrics:
       NetworkPolicy | shop-exporter | /spec/ingress | | metrics:
@@ -135,6 +133,7 @@ class SourceMapTest {
       String kind, String name, String pointer, String line, String expected) {
     String text = FULL_KAFKA_YAML + """
           tls: {certManager: {issuer: ca}}
+          authentication: scram-sha-512
           topics: {orders: {}}
           users: {web: {reads: [orders]}}
           metrics: {}
@@ -238,24 +237,22 @@ class SourceMapTest {
     assertEquals("num.partitions: 3", sourceTextOf(FULL_KAFKA_YAML, "", "num.partitions", of));
   }
 
-  @Test
-  void mapsClusterLevelObjects() {
-    for (List<String> each : List.of(
-        List.of("PodDisruptionBudget", "podDisruptionBudget: 1"),
-        List.of("NetworkPolicy", "networkPolicy:"),
-        List.of("Service", "listeners:"),
-        List.of("Namespace", "namespace: {create"),
-        List.of("ServiceAccount", "spec:"))) {
-      String found = sourceTextOf(
-          FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(each.get(0), "shop", "/spec", ""));
-      assertEquals(each.get(1), found.substring(0, each.get(1).length()));
-      String small = sourceTextOf(
-          MINIMAL_KAFKA_YAML,
-          "",
-          "",
-          new SourceMap.GeneratedValue(each.get(0), "kafka", "/spec", ""));
-      assertEquals("spec:", small);
-    }
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      PodDisruptionBudget | podDisruptionBudget: 1
+      NetworkPolicy | networkPolicy:
+      Service | listeners:
+      Namespace | namespace: {create
+      ServiceAccount | spec:
+      """)
+  void mapsClusterLevelObjects(String kind, String expected) {
+    String name = ManifestSet.of(compile(FULL_KAFKA_YAML).bundles().get(0), "", new Findings())
+        .ofKind(kind)
+        .get(0)
+        .name();
+    String found = sourceTextOf(
+        FULL_KAFKA_YAML, "", "", new SourceMap.GeneratedValue(kind, name, "/spec", ""));
+    assertEquals(expected, found.substring(0, expected.length()));
   }
 
   @Test

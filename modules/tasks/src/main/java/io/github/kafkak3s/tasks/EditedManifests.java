@@ -46,10 +46,10 @@ final class EditedManifests {
         fields.add(prefix + source);
         continue;
       }
-      compilation.files().forEach((directory, file) -> {
+      compilation.sourceMaps().forEach((directory, sourceMap) -> {
         if (name.startsWith(directory + "/")) {
           forEachEditLocation(
-              item, new SourceMap(file), location -> fields.add(formatLocation(prefix, location)));
+              item, sourceMap, location -> fields.add(formatLocation(prefix, location)));
         }
       });
     }

@@ -169,7 +169,7 @@ final class LintContexts {
    * @param output the output directory, relative to the project
    */
   static Origin createOriginMapping(Compilation compilation, Bundle bundle, String output) {
-    SourceMap origins = new SourceMap(compilation.files().get(bundle.directory()));
+    SourceMap origins = compilation.sourceMaps().get(bundle.directory());
     return value -> {
       K8sObject object = value.object();
       String source =

@@ -9,8 +9,10 @@ import java.util.Map;
  *
  * @param fileName the output file name, without a directory
  * @param tree the object as maps, lists and scalars; quantities are strings
+ * @param patchTarget the name by which patches refer to the object, which has no hash suffix
  */
-public record RenderedObject(String fileName, Map<String, Object> tree) {
+public record RenderedObject(
+    String fileName, Map<String, Object> tree, ObjectOrigin origin, String patchTarget) {
   public String toYaml() {
     StringBuilder comment = new StringBuilder();
     JarConfigMapRenderer.fileHeaderComment(tree)

@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
@@ -9,10 +10,12 @@ import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.ResolvedDisruptionBudget;
 import io.github.kafkak3s.compiler.cluster.Security;
+import io.github.kafkak3s.compiler.render.ObjectOrigin.Component;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -71,21 +74,23 @@ public final class Renderer {
 
   private void renderAll() {
     if (cluster.includesNamespaceObject()) {
-      patchAndAddObject(cluster.name(), NamespaceRenderer.render(cluster));
+      patchAndAddObject(Component.NAMESPACE, cluster.name(), NamespaceRenderer.render(cluster));
     }
-    addObject(ServiceAccountRenderer.render(cluster));
-    addObject(NetworkPolicyRenderer.render(cluster));
+    addObject(Component.CLUSTER, ServiceAccountRenderer.render(cluster));
+    addObject(Component.NETWORK_POLICY, NetworkPolicyRenderer.render(cluster));
     for (ResolvedDisruptionBudget budget : cluster.budgets()) {
-      addObject(DisruptionBudgetRenderer.render(cluster, budget));
+      addObject(Component.DISRUPTION_BUDGET, DisruptionBudgetRenderer.render(cluster, budget));
     }
-    addObject(ServiceRenderer.renderHeadless(cluster));
-    addObject(ServiceRenderer.renderBootstrap(cluster));
+    addObject(Component.LISTENERS, ServiceRenderer.renderHeadless(cluster));
+    addObject(Component.LISTENERS, ServiceRenderer.renderBootstrap(cluster));
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
-      ExternalAccessRenderer.renderServices(cluster, listener).forEach(this::addObject);
-      ExternalAccessRenderer.renderRoutes(cluster, listener).forEach(this::addObject);
+      ExternalAccessRenderer.renderServices(cluster, listener)
+          .forEach(object -> addObject(Component.LISTENERS, object));
+      ExternalAccessRenderer.renderRoutes(cluster, listener)
+          .forEach(object -> addObject(Component.LISTENERS, object));
     }
     if (JarConfigMapRenderer.needsNodeJar(cluster)) {
-      addJar(BundledProgram.NODE);
+      addJar(Component.CLUSTER, BundledProgram.NODE);
     }
     Map<String, String> rollouts = new HashMap<>();
     for (Pool pool : cluster.pools()) {
@@ -97,34 +102,39 @@ public final class Renderer {
         Annotations.addIfAbsent(set, Workload.ROLLOUT_ANNOTATION, rollout);
         rollouts.put(pool.objectName(), rollout);
       }
-      addPatchedTree(pool.objectName(), set);
+      addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), set);
     }
     if (cluster.hasRestarter()) {
-      addJar(BundledProgram.RESTARTER);
-      new RestarterRenderer(cluster, rollouts).render().forEach(this::addObject);
+      addJar(Component.RESTARTER, BundledProgram.RESTARTER);
+      new RestarterRenderer(cluster, rollouts)
+          .render()
+          .forEach(object -> addObject(Component.RESTARTER, object));
     }
     cluster
         .security()
         .filter(security -> security.issuer().isPresent())
         .ifPresent(this::addCertificates);
     cluster.metrics().ifPresent(this::addMetrics);
-    if (cluster.needsProvisioner() && !compatibility.replaceProvisioner(this::addWithHashedName)) {
+    if (cluster.needsProvisioner()
+        && !compatibility.replaceProvisioner(
+            object -> addWithHashedName(Component.PROVISIONER, object))) {
       addProvisioner();
     }
-    if (cluster.backup().isPresent()) {
-      new BackupRenderer(cluster, cluster.backup().get())
-          .render(this::addObject, this::addWithHashedName);
-    }
+    cluster.backup().ifPresent(this::addBackup);
     if (cluster.hasAdmissionPolicy()) {
-      patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
-      patchAndAddObject(cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
+      patchAndAddObject(
+          Component.CLUSTER, cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
+      patchAndAddObject(
+          Component.CLUSTER, cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
     }
   }
 
-  private void addJar(BundledProgram program) {
+  private void addJar(Component component, BundledProgram program) {
     // The dot keeps this file name distinct from the file names of pools.
     patchAndAddObject(
-        cluster.name() + "-" + program.fileName(), JarConfigMapRenderer.render(cluster, program));
+        component,
+        cluster.name() + "-" + program.fileName(),
+        JarConfigMapRenderer.render(cluster, program));
   }
 
   private void addProvisioner() {
@@ -134,36 +144,47 @@ public final class Renderer {
       String name = map.getMetadata().getName();
       Map<String, Object> patched = patches.applyTo(toAdjustedTree(map, Optional.empty()));
       checksum.add(YamlWriter.write(CanonicalOrder.sortKeys(patched)));
-      addPatchedTree(name, patched);
+      addPatchedTree(ObjectOrigin.of(Component.PROVISIONER), name, patched);
       if (!name.equals(ProvisionRenderer.jarConfigMapName(cluster))) {
         states.add(name);
       }
     }
-    addObject(ProvisionRenderer.renderDeployment(cluster, states, checksum.toHexAndReset()));
+    addObject(
+        Component.PROVISIONER,
+        ProvisionRenderer.renderDeployment(cluster, states, checksum.toHexAndReset()));
+  }
+
+  private void addBackup(Backup backup) {
+    BackupRenderer renderer = new BackupRenderer(cluster, backup);
+    renderer.render(
+        object -> addObject(Component.BACKUP, object),
+        object -> addWithHashedName(Component.BACKUP, object));
+    renderer.renderRestore(object -> addWithHashedName(Component.RESTORE, object));
   }
 
   private void addCertificates(Security security) {
-    addObject(CertificateRenderer.renderNodeCertificate(cluster, security));
+    addObject(Component.CERTIFICATES, CertificateRenderer.renderNodeCertificate(cluster, security));
     if (cluster.hasExporter()
         && cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate()) {
       addObject(
+          Component.CERTIFICATES,
           CertificateRenderer.renderUserCertificate(cluster, security, Metrics.EXPORTER_USER));
     }
   }
 
   private void addMetrics(Metrics metrics) {
     if (metrics.exporterImage().isPresent()) {
-      addObject(ExporterRenderer.render(cluster, metrics));
-      addObject(NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
+      addObject(Component.METRICS, ExporterRenderer.render(cluster, metrics));
+      addObject(Component.METRICS, NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
     }
     if (metrics.hasPodMonitor()) {
-      addObject(MonitoringRenderer.renderPodMonitor(cluster));
+      addObject(Component.METRICS, MonitoringRenderer.renderPodMonitor(cluster));
     }
     if (metrics.spec().value(MetricsSpec.ALERTS)) {
-      addObject(MonitoringRenderer.renderAlerts(cluster));
+      addObject(Component.METRICS, MonitoringRenderer.renderAlerts(cluster));
     }
     if (metrics.spec().value(MetricsSpec.DASHBOARD)) {
-      addObject(MonitoringRenderer.renderDashboard(cluster));
+      addObject(Component.METRICS, MonitoringRenderer.renderDashboard(cluster));
     }
   }
 
@@ -171,7 +192,7 @@ public final class Renderer {
    * Appends the object's content hash to its name, adds the object and returns the new name. The
    * file name and patch targets use the name without the hash.
    */
-  private String addWithHashedName(HasMetadata object) {
+  private String addWithHashedName(Component component, HasMetadata object) {
     Map<String, Object> tree =
         new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
@@ -179,7 +200,7 @@ public final class Renderer {
     String named = name + "-" + shortHashOf(tree);
     metadata.put("name", named);
     tree.put("metadata", metadata);
-    addPatchedTree(name, tree);
+    addPatchedTree(ObjectOrigin.of(component), name, name, tree);
     return named;
   }
 
@@ -193,19 +214,22 @@ public final class Renderer {
     Map<String, Object> map =
         toAdjustedTree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
-    addPatchedTree(pool.objectName(), patched);
+    addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), patched);
     return ConfigChecksum.compute(
         cluster, pool, map, patched, compatibility.includesFormatScriptInChecksum());
   }
 
   /** Adds an object to the bundle, in a file that is named after the object. */
-  private void addObject(HasMetadata object) {
-    patchAndAddObject(object.getMetadata().getName(), object);
+  private void addObject(Component component, HasMetadata object) {
+    patchAndAddObject(component, object.getMetadata().getName(), object);
   }
 
-  private void patchAndAddObject(String owner, HasMetadata object) {
+  private void patchAndAddObject(Component component, String owner, HasMetadata object) {
     if (compatibility.includes(object)) {
-      addPatchedTree(owner, patches.applyTo(toAdjustedTree(object, Optional.empty())));
+      addPatchedTree(
+          ObjectOrigin.of(component),
+          owner,
+          patches.applyTo(toAdjustedTree(object, Optional.empty())));
     }
   }
 
@@ -214,7 +238,13 @@ public final class Renderer {
     return ObjectTree.of(object);
   }
 
-  private void addPatchedTree(String owner, Map<String, Object> patched) {
+  private void addPatchedTree(ObjectOrigin origin, String owner, Map<String, Object> patched) {
+    addPatchedTree(
+        origin, owner, String.valueOf(YamlTrees.valueAt(patched, "metadata", "name")), patched);
+  }
+
+  private void addPatchedTree(
+      ObjectOrigin origin, String owner, String patchTarget, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
     FluxSubstitutionOptOut.disableSubstitutionIfNeeded(tree);
     DefaultsAnnotation.annotateIfStatefulSet(cluster.defaults(), tree);
@@ -225,6 +255,6 @@ public final class Renderer {
       AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);
     }
     String kind = String.valueOf(tree.get("kind")).toLowerCase(Locale.ROOT);
-    rendered.add(new RenderedObject(owner + "-" + kind + ".yaml", tree));
+    rendered.add(new RenderedObject(owner + "-" + kind + ".yaml", tree, origin, patchTarget));
   }
 }

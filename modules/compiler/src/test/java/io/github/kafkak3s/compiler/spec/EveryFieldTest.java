@@ -167,7 +167,7 @@ class EveryFieldTest {
 
   /** Returns the kafka.yaml pointers that the changed values map to. */
   private static Set<String> sourcePointersOfChanges(Compilation with, Compilation without) {
-    SourceMap sources = new SourceMap(with.files().values().iterator().next());
+    SourceMap sources = with.sourceMaps().get(with.bundles().get(0).directory());
     Set<SourceMap.GeneratedValue> before = valuesInChangedFiles(without, with);
     Set<SourceMap.GeneratedValue> after = valuesInChangedFiles(with, without);
     return Stream.concat(before.stream(), after.stream())
