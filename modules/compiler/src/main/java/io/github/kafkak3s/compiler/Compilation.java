@@ -15,6 +15,7 @@ import java.util.Map;
  * @param bundles one bundle per environment, in file order; a single bundle if there are no
  *     environments
  * @param files the cluster definition of each bundle, by bundle directory
+ * @param sourceMaps the source map of each bundle, by bundle directory
  * @param allClusters the cluster definitions of all environments, including those without a bundle
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
@@ -29,6 +30,7 @@ public record Compilation(
     String text,
     List<Bundle> bundles,
     Map<String, KafkaFile> files,
+    Map<String, SourceMap> sourceMaps,
     List<KafkaFile> allClusters,
     List<String> environments,
     String images,
@@ -38,6 +40,7 @@ public record Compilation(
   public Compilation {
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
+    sourceMaps = Map.copyOf(sourceMaps);
     allClusters = List.copyOf(allClusters);
     environments = List.copyOf(environments);
     extraManifestSources = Map.copyOf(extraManifestSources);
@@ -61,6 +64,7 @@ public record Compilation(
             .filter(bundle -> bundle.directory().equals(environment))
             .toList(),
         Map.of(environment, files.get(environment)),
+        Map.of(environment, sourceMaps.get(environment)),
         allClusters,
         environments,
         images,

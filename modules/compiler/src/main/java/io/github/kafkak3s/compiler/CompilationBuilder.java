@@ -29,6 +29,7 @@ final class CompilationBuilder {
   private final EnvironmentAdvice advice;
   private final List<Bundle> bundles = new ArrayList<>();
   private final Map<String, KafkaFile> sources = new LinkedHashMap<>();
+  private final Map<String, SourceMap> sourceMaps = new HashMap<>();
   private final SortedSet<String> images = new TreeSet<>();
   private final Map<String, String> copies = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -81,6 +82,7 @@ final class CompilationBuilder {
     Bundle bundle = Bundle.of(file.directory(), texts);
     bundles.add(bundle);
     sources.put(file.directory(), file);
+    sourceMaps.put(file.directory(), new SourceMap(file, rendering.objects()));
     namespaces.addBundle(file, bundle);
   }
 
@@ -99,6 +101,7 @@ final class CompilationBuilder {
         text,
         bundles,
         sources,
+        sourceMaps,
         clusters,
         advice.environments(),
         String.join("\n", images) + "\n",

@@ -39,7 +39,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int PERMANENT_FAILURE_EXIT_CODE = 2;
 
   /**
-   * Renders all backup and restore objects.
+   * Renders the objects of {@code spec.backup}.
    *
    * @param add a callback that adds an object to the bundle
    * @param addWithHashedName a callback that adds an object under a name that includes a hash of
@@ -73,6 +73,11 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         add.accept(renderAlerts(interval));
       }
     }
+  }
+
+  /** Renders the objects of {@code spec.restore}, if it is set. */
+  void renderRestore(Function<HasMetadata, String> addWithHashedName) {
+    BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
     if (backup.restore().isPresent() && !isClusterStopped()) {
       String name = addWithHashedName.apply(
           settings.renderRestoreConfigMap(backup.restore().get()));
