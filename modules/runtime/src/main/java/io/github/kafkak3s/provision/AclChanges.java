@@ -1,13 +1,14 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.ChangeSet.Stage;
 import io.github.kafkak3s.provision.DesiredState.Item;
-import java.util.Collection;
-import java.util.HashSet;
+import io.github.kafkak3s.provision.Unapplied.Code;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -19,8 +20,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Compares the ACLs of the declared users with the cluster. ACLs of other principals are kept. Deny
- * rules are added first and removed last, so no user temporarily has more access than declared.
+ * Compares the ACLs of declared and revoked users with the cluster. Other ACLs are kept. Deny rules
+ * are added first and removed last, so no user temporarily has more access than declared.
  */
 final class AclChanges {
   private static final String USER_PRINCIPAL_PREFIX = "User:";
@@ -29,61 +30,90 @@ final class AclChanges {
   private final Admin admin;
   private final ChangeSet changes;
 
-  /** The part of a principal before the user's name. */
-  private final String principalPrefix;
+  private final DeclaredUsers users;
+  private final Set<AclBinding> actual = new LinkedHashSet<>();
+  private final Set<AclBinding> missing = new LinkedHashSet<>();
+  private final Set<AclBinding> surplus = new LinkedHashSet<>();
 
   /**
-   * Creates a comparison.
-   *
-   * @param byCertificate whether users authenticate with client certificates, in which case a
-   *     user's principal is {@code User:CN=<name>}
+   * Reads the cluster's ACLs and compares them with lines such as {@code allow shop write topic
+   * orders*}, which may end with a host address.
    */
-  AclChanges(Admin admin, ChangeSet changes, boolean byCertificate) {
+  AclChanges(Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users)
+      throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
-    this.principalPrefix = byCertificate ? USER_PRINCIPAL_PREFIX + "CN=" : USER_PRINCIPAL_PREFIX;
+    this.users = users;
+    Set<AclBinding> desired = new LinkedHashSet<>();
+    state
+        .itemsOfKind("allow")
+        .forEach(rule -> addAclBinding(rule, AclPermissionType.ALLOW, desired));
+    state.itemsOfKind("deny").forEach(rule -> addAclBinding(rule, AclPermissionType.DENY, desired));
+    actual.addAll(admin.describeAcls(AclBindingFilter.ANY).values().get());
+    actual.removeIf(acl -> !acl.entry().principal().startsWith(USER_PRINCIPAL_PREFIX));
+    desired.stream().filter(acl -> !actual.contains(acl)).forEach(missing::add);
+    actual.stream().filter(acl -> !desired.contains(acl) && isManaged(acl)).forEach(surplus::add);
   }
 
-  /**
-   * Compares ACLs.
-   *
-   * @param allowRules lines such as {@code allow shop write topic orders*}, optionally followed by
-   *     a host address
-   * @param denyRules lines of the same form that start with {@code deny}
-   */
-  void compare(List<Item> users, List<Item> allowRules, List<Item> denyRules)
-      throws ExecutionException, InterruptedException {
-    Set<String> declared = new HashSet<>();
-    users.forEach(user -> declared.add(principalPrefix + user.name()));
-    Set<AclBinding> desired = new LinkedHashSet<>();
-    for (Item rule : allowRules) {
-      addAclBinding(rule, AclPermissionType.ALLOW, desired);
+  private boolean isManaged(AclBinding acl) {
+    String user = userOf(acl);
+    if (isDenyRule(acl) && users.isUndeclared(user)) {
+      // Keep the rule if removing it could grant access through the ACLs of another principal.
+      return users.isRevoked(user)
+          && !user.equals(DeclaredUsers.EVERYONE)
+          && users.isRevoked(DeclaredUsers.EVERYONE);
     }
-    for (Item rule : denyRules) {
-      addAclBinding(rule, AclPermissionType.DENY, desired);
-    }
-    Collection<AclBinding> actual =
-        admin.describeAcls(AclBindingFilter.ANY).values().get();
-    for (AclBinding permission : desired) {
-      if (!actual.contains(permission)) {
-        changes.add(
-            isDenyRule(permission) ? ChangeSet.Stage.RESTRICT : ChangeSet.Stage.SET,
-            describe(permission),
-            () -> admin.createAcls(List.of(permission)).all());
+    return users.isPresent(user) || users.isRevoked(user);
+  }
+
+  /** Returns the users that have an allow ACL in the cluster. */
+  Set<String> allowedUsers() {
+    return allowedUsersOf(actual);
+  }
+
+  private static Set<String> allowedUsersOf(Set<AclBinding> acls) {
+    return acls.stream()
+        .filter(acl -> !isDenyRule(acl))
+        .map(AclChanges::userOf)
+        .collect(Collectors.toSet());
+  }
+
+  /** Adds the changes that take access away, with the allow ACLs that replace removed ACLs. */
+  void addRevocations() {
+    Set<String> losingAccess = allowedUsersOf(surplus);
+    for (AclBinding acl : List.copyOf(missing)) {
+      if (isDenyRule(acl) || losingAccess.contains(userOf(acl))) {
+        create(isDenyRule(acl) ? Stage.DENY : Stage.REPLACE, acl);
+        missing.remove(acl);
       }
     }
-    for (AclBinding permission : actual) {
-      if (declared.contains(permission.entry().principal()) && !desired.contains(permission)) {
-        changes.add(
-            isDenyRule(permission) ? ChangeSet.Stage.RELAX : ChangeSet.Stage.SET,
-            "no longer " + describe(permission),
-            () -> admin
-                .deleteAcls(List.of(permission.toFilter()))
-                .values()
-                .get(permission.toFilter())
-                .thenApply(deleted -> null));
-      }
-    }
+    surplus.stream().filter(acl -> !isDenyRule(acl)).forEach(acl -> delete(Stage.REVOKE, acl));
+  }
+
+  /** Adds the changes that remain after {@link #addRevocations}. */
+  void addGrants() {
+    missing.forEach(acl -> create(Stage.SET, acl));
+    surplus.stream().filter(AclChanges::isDenyRule).forEach(acl -> delete(Stage.RELAX, acl));
+  }
+
+  private void create(Stage stage, AclBinding acl) {
+    changes.add(
+        users.subjectOf(userOf(acl)),
+        stage,
+        describe(acl),
+        () -> admin.createAcls(List.of(acl)).all());
+  }
+
+  private void delete(Stage stage, AclBinding acl) {
+    changes.add(
+        users.subjectOf(userOf(acl)),
+        stage,
+        "no longer " + describe(acl),
+        () -> admin.deleteAcls(List.of(acl.toFilter())).all().thenApply(deleted -> null));
+  }
+
+  private static String userOf(AclBinding acl) {
+    return acl.entry().principal().substring(USER_PRINCIPAL_PREFIX.length());
   }
 
   private static boolean isDenyRule(AclBinding rule) {
@@ -95,8 +125,11 @@ final class AclChanges {
     try {
       operation = AclOperation.valueOf(enumName(rule.token(2)));
     } catch (IllegalArgumentException e) {
-      changes.recordRefusal("This release of Kafka does not support the operation " + rule.token(2)
-          + " of user " + rule.name() + ". Remove it, or upgrade first.");
+      changes.report(
+          Subject.user(rule.name()),
+          Code.UNSUPPORTED_OPERATION,
+          "This release of Kafka does not support the operation " + rule.token(2) + " of user "
+              + rule.name() + ". Remove it, or upgrade first.");
       return;
     }
     desired.add(toAclBinding(rule, operation, permission));
@@ -114,7 +147,7 @@ final class AclChanges {
             type == ResourceType.CLUSTER ? CLUSTER_RESOURCE_NAME : pattern,
             isPrefix ? PatternType.PREFIXED : PatternType.LITERAL),
         new AccessControlEntry(
-            principalPrefix + permission.name(),
+            USER_PRINCIPAL_PREFIX + users.kafkaNameOf(permission),
             permission.token(5, "*"),
             operation,
             permissionType));

@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision;
 
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
+import io.github.kafkak3s.provision.Unapplied.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.LeaderNotAvailableException;
 
 /** Compares the config overrides of one resource, such as a topic. */
 final class ConfigChanges {
@@ -28,7 +28,7 @@ final class ConfigChanges {
   /**
    * Adds a single change that replaces a resource's current config overrides with the desired
    * overrides. If {@link EligibleLeaders} forbids a change of {@code min.insync.replicas}, the
-   * whole change is recorded as a temporary failure instead, so that the provisioner retries it.
+   * whole change is reported as waiting instead.
    *
    * @param owner the name of the resource, for log messages
    * @param actual the current overrides; those that are not in {@code desired} are removed
@@ -60,11 +60,14 @@ final class ConfigChanges {
             desired.get(MIN_IN_SYNC_REPLICAS_CONFIG), actual.get(MIN_IN_SYNC_REPLICAS_CONFIG))
         ? Optional.empty()
         : EligibleLeaders.reasonToKeepMinIsr(admin, resource);
+    Subject subject = resource.type() == ConfigResource.Type.TOPIC
+        ? Subject.topic(resource.name())
+        : Subject.DEFAULTS;
     if (reasonToWait.isPresent()) {
-      changes.recordFailure(
-          ChangeSet.Stage.SET, description, new LeaderNotAvailableException(reasonToWait.get()));
+      changes.report(subject, Code.PARTITION_OFFLINE, description + ": " + reasonToWait.get());
     } else if (!operations.isEmpty()) {
       changes.add(
+          subject,
           ChangeSet.Stage.SET,
           description,
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());

@@ -95,6 +95,17 @@ final class DesiredState {
     return found;
   }
 
+  /**
+   * Returns whether all parts of a split state are present and belong to the same commit. Each part
+   * has a line such as {@code part <checksum> 3}, with the number of parts.
+   */
+  boolean isComplete() {
+    List<Item> parts = itemsOfKind("part");
+    return parts.stream()
+        .allMatch(part -> part.name().equals(parts.get(0).name())
+            && Integer.parseInt(part.token(2)) == parts.size());
+  }
+
   boolean hasItem(String kind, String name) {
     return items.stream()
         .anyMatch(item -> item.kind().equals(kind) && item.name().equals(name));

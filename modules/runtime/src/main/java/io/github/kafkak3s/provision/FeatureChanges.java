@@ -39,6 +39,7 @@ final class FeatureChanges {
     });
     if (!updates.isEmpty()) {
       changes.add(
+          Subject.FEATURES,
           ChangeSet.Stage.FEATURES,
           "features: " + String.join(", ", differences),
           () -> admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());

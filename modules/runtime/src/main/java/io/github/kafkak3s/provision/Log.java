@@ -5,10 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * The provisioner's log. If the container fails, Kubernetes shows the last lines of this log in the
- * pod's status.
- */
+/** The provisioner's log. */
 final class Log {
   private final Consumer<String> out;
   private final Set<String> printed = new HashSet<>();
@@ -47,19 +44,16 @@ final class Log {
   }
 
   /**
-   * Logs that the provisioner is waiting for the cluster, once per exception class. Comparing
-   * messages would not prevent repeats, because each timeout has a different message.
+   * Returns the cause of a failed request.
    *
    * @throws Error if that is the cause, because waiting does not cure an error such as a full heap
    */
-  void reportWaitingForCluster(Exception error) {
+  static Throwable causeOf(Exception error) {
     Throwable cause = error.getCause() == null ? error : error.getCause();
     if (cause instanceof Error) {
       throw (Error) cause;
     }
-    if (printed.add(cause.getClass().getName())) {
-      printLine("waiting for the cluster: " + messageWithCauses(cause));
-    }
+    return cause;
   }
 
   void allowRepeats() {

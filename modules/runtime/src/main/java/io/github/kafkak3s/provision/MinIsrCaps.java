@@ -83,6 +83,10 @@ public final class MinIsrCaps {
     });
   }
 
+  boolean hasCapped(String topic) {
+    return originals.containsKey(topic);
+  }
+
   boolean hasActiveCaps() {
     return !originals.isEmpty();
   }

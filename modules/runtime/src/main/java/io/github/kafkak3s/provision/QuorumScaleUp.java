@@ -1,6 +1,7 @@
 package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.DesiredState.Item;
+import io.github.kafkak3s.provision.Unapplied.Code;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 final class QuorumScaleUp {
   private static final String KRAFT_VERSION_FEATURE = "kraft.version";
   private static final short DYNAMIC_QUORUM_LEVEL = 1;
-  private static final long POLL_MILLIS = 3_000;
 
   private final List<Item> controllers;
   private final Log log;
@@ -40,16 +40,18 @@ final class QuorumScaleUp {
     this.log = log;
   }
 
-  /** Waits until every declared controller is a voter. */
-  void awaitVoters(Admin admin) throws ExecutionException, InterruptedException {
-    while (!controllers.isEmpty()) {
-      Set<Integer> missing = addVoters(admin);
-      if (missing.isEmpty()) {
-        return;
-      }
-      log.printOnce("waiting for controllers to join the quorum: "
-          + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")));
-      Thread.sleep(POLL_MILLIS);
+  /** Adds the controllers that can join now, and reports those that are not voters yet. */
+  void advance(Admin admin, ChangeSet changes) throws ExecutionException, InterruptedException {
+    if (controllers.isEmpty()) {
+      return;
+    }
+    Set<Integer> missing = addVoters(admin);
+    if (!missing.isEmpty()) {
+      changes.report(
+          Subject.QUORUM,
+          Code.AWAITING_CONTROLLERS,
+          "waiting for controllers to join the quorum: "
+              + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
   }
 

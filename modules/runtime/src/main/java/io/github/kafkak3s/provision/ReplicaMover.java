@@ -79,10 +79,24 @@ final class ReplicaMover {
     unregistered.clear();
   }
 
+  /** Returns whether the mover has temporarily lowered a topic's {@code min.insync.replicas}. */
+  boolean hasCapped(String topic) {
+    return minIsrCaps.hasCapped(topic);
+  }
+
+  boolean isCopying(String topic) {
+    return throttles.isInBatch(topic);
+  }
+
   /** Reads the cluster and starts at most one batch. */
   Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
+    return runRound(admin, ClusterLayout.read(admin), Set.of());
+  }
+
+  /** Starts at most one batch, which moves no replica of the excluded topics. */
+  Progress runRound(Admin admin, ClusterLayout layout, Set<String> excludedTopics)
+      throws ExecutionException, InterruptedException {
     DynamicConfigs configs = new DynamicConfigs(admin);
-    ClusterLayout layout = ClusterLayout.read(admin);
     Map<ConfigResource, Map<String, String>> brokerConfigs =
         configs.fetchBrokerOverrides(layout.runningBrokerIds());
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
@@ -99,7 +113,7 @@ final class ReplicaMover {
     }
     DiskUsage disks = DiskUsage.read(admin, layout.runningBrokerIds(), DiskUsage::usableBytes);
     ReassignmentPlan plan = Planner.planNextBatch(
-        layout.forPlanning(rejected.abandonedPartitions()),
+        layout.forPlanning(excludedPartitions(layout, excludedTopics)),
         disks,
         goals,
         underfilled.ids(),
@@ -135,6 +149,15 @@ final class ReplicaMover {
       underfilled.removeMarkers(configs, brokerConfigs);
     }
     return reportResultAndUnregisterBrokers(admin, layout, plan, stopped);
+  }
+
+  private Set<TopicPartition> excludedPartitions(ClusterLayout layout, Set<String> topics) {
+    Set<TopicPartition> excluded = new HashSet<>(rejected.abandonedPartitions());
+    layout.partitions().stream()
+        .map(Partition::id)
+        .filter(id -> topics.contains(id.topic()))
+        .forEach(excluded::add);
+    return excluded;
   }
 
   /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */

@@ -16,8 +16,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Gives restored partitions their replicas, with the mover's {@link Planner} and {@link Throttles}.
- * The backup program calls this class while the provisioner waits for the restore, so no mover runs
- * at the same time.
+ * The backup program calls this class for topics that the mover leaves alone until they are
+ * restored.
  */
 public final class ReplicaPlacement {
   /**

@@ -100,6 +100,11 @@ final class Throttles {
     return !brokers.isEmpty() || !replicasByTopic.isEmpty();
   }
 
+  /** Returns whether the latest batch copies replicas of a topic. */
+  boolean isInBatch(String topic) {
+    return replicasByTopic.containsKey(topic);
+  }
+
   /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
   void throttleNewReplicas(DynamicConfigs configs, ReassignmentPlan plan)
       throws ExecutionException, InterruptedException {

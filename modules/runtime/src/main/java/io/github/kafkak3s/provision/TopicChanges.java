@@ -4,6 +4,8 @@ import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CO
 
 import io.github.kafkak3s.provision.ChangeSet.Stage;
 import io.github.kafkak3s.provision.DesiredState.Item;
+import io.github.kafkak3s.provision.Unapplied.Code;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +16,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
@@ -32,85 +30,60 @@ final class TopicChanges {
   private final Admin admin;
   private final ChangeSet changes;
   private final PlacementGoals goals;
-  private final Map<String, Integer> growing;
-  private final String defaultMinIsr;
-  private final boolean isDefaultPostponed;
+  private final ClusterDefaults defaults;
   private final BackupGuard guard;
+  private final ReplicaMover mover;
 
-  /**
-   * Creates a comparison.
-   *
-   * @param growing the topics that will get more replicas, each with its current number
-   * @param defaultMinIsr the cluster-wide {@code min.insync.replicas}
-   * @param isDefaultPostponed whether that value cannot be applied yet
-   */
   TopicChanges(
       Admin admin,
       ChangeSet changes,
       PlacementGoals goals,
-      Map<String, Integer> growing,
-      String defaultMinIsr,
-      boolean isDefaultPostponed,
-      BackupGuard guard) {
+      ClusterDefaults defaults,
+      BackupGuard guard,
+      ReplicaMover mover) {
     this.admin = admin;
     this.changes = changes;
     this.goals = goals;
-    this.growing = growing;
-    this.defaultMinIsr = defaultMinIsr;
-    this.isDefaultPostponed = isDefaultPostponed;
+    this.defaults = defaults;
     this.guard = guard;
+    this.mover = mover;
   }
 
-  void compare(List<Item> declared) throws ExecutionException, InterruptedException {
-    Set<String> existing = existingTopicNames(declared);
-    Map<String, TopicDescription> topics =
-        admin.describeTopics(existing).allTopicNames().get();
-    for (Item topic : declared) {
+  /** Compares the declared topics that are not absent. */
+  void compare(DesiredState state, ClusterLayout layout)
+      throws ExecutionException, InterruptedException {
+    Map<String, List<Partition>> partitions = layout.partitions().stream()
+        .collect(Collectors.groupingBy(partition -> partition.id().topic()));
+    Map<ConfigResource, Item> existing = new LinkedHashMap<>();
+    Set<String> undeclaredRestores = new TreeSet<>(guard.unfinishedTopics());
+    for (Item topic : state.itemsOfKind("topic")) {
       String name = topic.name();
-      if (!existing.contains(name)) {
-        if (!topic.isAbsent()) {
-          addTopicCreation(topic);
-        }
-      } else if (topic.isAbsent()) {
-        addTopicDeletion(topic);
+      undeclaredRestores.remove(name);
+      if (topic.isAbsent()) {
+        continue;
+      }
+      if (guard.blockOf(name).isPresent()) {
+        reportBlock(name);
+      } else if (partitions.containsKey(name)) {
+        comparePartitions(topic, partitions.get(name).size());
+        checkReplicationFactor(topic, partitions.get(name), layout);
+        existing.put(DynamicConfigs.topicResource(name), topic);
       } else {
-        comparePartitions(topics.get(name), topic.options());
-        checkReplicationFactor(topics.get(name), topic.options());
+        addTopicCreation(topic);
       }
     }
-    compareConfigs(declared, existing);
-  }
-
-  /** Compares only the configs of the declared topics that exist. */
-  void compareConfigs(List<Item> declared) throws ExecutionException, InterruptedException {
-    compareConfigs(declared, existingTopicNames(declared));
-  }
-
-  private void compareConfigs(List<Item> declared, Set<String> existing)
-      throws ExecutionException, InterruptedException {
-    Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
-        .fetchOverrides(
-            existing.stream().map(DynamicConfigs::topicResource).collect(Collectors.toList()));
-    for (Item topic : declared) {
-      if (existing.contains(topic.name()) && !topic.isAbsent()) {
-        compareConfig(topic, overrides.get(DynamicConfigs.topicResource(topic.name())));
-      }
+    undeclaredRestores.forEach(this::reportBlock);
+    Map<ConfigResource, Map<String, String>> overrides =
+        new DynamicConfigs(admin).fetchOverrides(existing.keySet());
+    for (Map.Entry<ConfigResource, Item> topic : existing.entrySet()) {
+      compareConfig(topic.getValue(), overrides.get(topic.getKey()));
     }
   }
 
-  private Set<String> existingTopicNames(List<Item> declared)
-      throws ExecutionException, InterruptedException {
-    Set<String> names = new TreeSet<>();
-    declared.forEach(topic -> names.add(topic.name()));
-    names.retainAll(admin.listTopics().names().get());
-    return names;
-  }
-
-  void addTopicDeletion(Item topic) {
-    changes.add(
-        Stage.RESTRICT,
-        "delete topic " + topic.name(),
-        () -> admin.deleteTopics(List.of(topic.name())).all());
+  private void reportBlock(String topic) {
+    guard
+        .blockOf(topic)
+        .ifPresent(block -> changes.report(Subject.topic(topic), Code.of(block), block.message()));
   }
 
   private void addTopicCreation(Item topic) {
@@ -120,20 +93,27 @@ final class TopicChanges {
     Optional<Short> replicas = Optional.ofNullable(options.remove(REPLICAS)).map(Short::valueOf);
     NewTopic created = new NewTopic(topic.name(), partitions, replicas).configs(options);
     changes.add(
-        Stage.SET, "create " + topic, () -> admin.createTopics(List.of(created)).all());
+        Subject.topic(topic.name()),
+        Stage.SET,
+        "create " + topic,
+        () -> admin.createTopics(List.of(created)).all());
   }
 
-  private void comparePartitions(TopicDescription topic, Map<String, String> options) {
+  private void comparePartitions(Item topic, int actual) {
     String name = topic.name();
-    int actual = topic.partitions().size();
-    int desired = Integer.parseInt(options.getOrDefault(PARTITIONS, Integer.toString(actual)));
+    int desired =
+        Integer.parseInt(topic.options().getOrDefault(PARTITIONS, Integer.toString(actual)));
     if (desired < actual) {
-      changes.recordRefusal("Topic " + name + " has " + actual + " partitions, but " + desired
-          + (desired == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
-          + " partitions: " + actual
-          + ", or create a topic with another name and copy the records.");
+      changes.report(
+          Subject.topic(name),
+          Code.TOO_MANY_PARTITIONS,
+          "Topic " + name + " has " + actual + " partitions, but " + desired
+              + (desired == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
+              + " partitions: " + actual
+              + ", or create a topic with another name and copy the records.");
     } else if (desired > actual) {
       changes.add(
+          Subject.topic(topic.name()),
           Stage.SET,
           "topic " + name + ": " + desired + " partitions (was " + actual + ")",
           () -> admin
@@ -148,18 +128,14 @@ final class TopicChanges {
     Map<String, String> desired = topic.options();
     desired.remove(PARTITIONS);
     desired.remove(REPLICAS);
-    int replicas = growing.getOrDefault(name, Integer.MAX_VALUE);
-    if (Integer.parseInt(desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, defaultMinIsr))
-        > replicas) {
-      desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
-    }
-    if (MinIsrCaps.isCapped(actual)) {
+    defaults.capMinIsr(name, desired);
+    if (MinIsrCaps.isCapped(actual) || mover.hasCapped(name)) {
       // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
       // block writes until the new replicas are in sync. The mover restores the value afterwards.
       desired.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }
-    if (isDefaultPostponed && !desired.containsKey(MIN_IN_SYNC_REPLICAS_CONFIG)) {
+    if (defaults.isPostponed() && !desired.containsKey(MIN_IN_SYNC_REPLICAS_CONFIG)) {
       // Keep the override, because without it the topic would inherit the old default.
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }
@@ -180,31 +156,29 @@ final class TopicChanges {
    * factor, unless a commit has explicitly lowered it. This ensures that a mismatch alone never
    * removes replicas.
    */
-  private void checkReplicationFactor(TopicDescription topic, Map<String, String> options)
-      throws ExecutionException, InterruptedException {
-    if (!options.containsKey(REPLICAS) || goals.mayLowerReplicationFactor(topic.name())) {
+  private void checkReplicationFactor(
+      Item topic, List<Partition> partitions, ClusterLayout layout) {
+    String declared = topic.options().get(REPLICAS);
+    // Just after a move, a broker can list both the old and the new replicas.
+    if (declared == null
+        || goals.mayLowerReplicationFactor(topic.name())
+        || mover.isCopying(topic.name())) {
       return;
     }
-    int desired = Integer.parseInt(options.get(REPLICAS));
-    for (TopicPartitionInfo partition : topic.partitions()) {
+    int desired = Integer.parseInt(declared);
+    for (Partition partition : partitions) {
       int actual = partition.replicas().size();
-      if (actual > desired
-          && actual - countReplicasBeingRemoved(topic.name(), partition.partition()) > desired) {
-        changes.recordRefusal("Topic " + topic.name() + " has the replication factor " + actual
-            + ", but "
-            + desired + " is declared. Set replicationFactor: " + actual + ". To remove replicas,"
-            + " lower it again in a later commit.");
+      if (actual > desired && !layout.reassignments().containsKey(partition.id())) {
+        changes.report(
+            Subject.topic(topic.name()),
+            Code.TOO_MANY_REPLICAS,
+            "Topic " + topic.name() + " has the replication factor " + actual
+                + ", but "
+                + desired + " is declared. Set replicationFactor: " + actual
+                + ". To remove replicas,"
+                + " lower it again in a later commit.");
         return;
       }
     }
-  }
-
-  /** Returns how many replicas of a partition a running reassignment will remove. */
-  private int countReplicasBeingRemoved(String topic, int partition)
-      throws ExecutionException, InterruptedException {
-    TopicPartition id = new TopicPartition(topic, partition);
-    PartitionReassignment running =
-        admin.listPartitionReassignments(Set.of(id)).reassignments().get().get(id);
-    return running == null ? 0 : running.removingReplicas().size();
   }
 }

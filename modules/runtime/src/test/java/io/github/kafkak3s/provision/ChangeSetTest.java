@@ -1,12 +1,10 @@
 package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.provision.ChangeSet.Failure;
 import io.github.kafkak3s.provision.ChangeSet.Stage;
-import java.io.IOException;
+import io.github.kafkak3s.provision.Unapplied.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ChangeSetTest {
-  private final ChangeSet changes = new ChangeSet();
+  private static final Subject SHOP = Subject.user("shop");
+  private static final Subject PAUSED = Subject.user("paused");
+
+  private final ChangeSet changes = new ChangeSet(PAUSED::equals);
   private final RecordedLog output = new RecordedLog();
 
   /** The descriptions of the changes whose requests were sent, in order. */
@@ -54,33 +55,21 @@ class ChangeSetTest {
   }
 
   @ParameterizedTest
-  @MethodSource("errorsOfStartingCluster")
-  void classifiesErrorOfStartingClusterAsTemporary(Throwable error) throws Exception {
-    Failure failure = failureOf(Stage.SET, error);
-    assertTrue(failure.isTemporary());
-    assertFalse(failure.isAlreadyApplied());
-  }
-
-  @ParameterizedTest
-  @MethodSource("errorsOfConcurrentRun")
-  void classifiesErrorOfConcurrentRunAsAlreadyApplied(Throwable error) throws Exception {
-    Failure failure = failureOf(Stage.SET, error);
-    assertFalse(failure.isTemporary());
-    assertTrue(failure.isAlreadyApplied());
+  @MethodSource({"errorsOfStartingCluster", "errorsOfConcurrentRun"})
+  void retriesTemporaryErrors(Throwable error) throws Exception {
+    assertEquals(Code.RETRYING, codeOf(Stage.SET, error));
   }
 
   @ParameterizedTest
   @MethodSource("errorsThatUserMustCorrect")
   void classifiesOtherErrorsAsPermanent(Throwable error) throws Exception {
-    Failure failure = failureOf(Stage.SET, error);
-    assertFalse(failure.isTemporary());
-    assertFalse(failure.isAlreadyApplied());
+    assertEquals(Code.REJECTED, codeOf(Stage.SET, error));
   }
 
   @Test
   void classifiesRejectedFeatureLevelAsTemporary() throws Exception {
     Throwable error = new InvalidUpdateVersionException("broker 2 runs the old release");
-    assertTrue(failureOf(Stage.FEATURES, error).isTemporary());
+    assertEquals(Code.RETRYING, codeOf(Stage.FEATURES, error));
   }
 
   @Test
@@ -89,8 +78,8 @@ class ChangeSetTest {
     addAccepted(Stage.PASSWORDS, "set password");
     addAccepted(Stage.RELAX, "remove deny rule");
     addAccepted(Stage.SET, "add allow rule");
-    addAccepted(Stage.RESTRICT, "add deny rule");
-    assertEquals(List.of(), changes.apply(output.log()));
+    addAccepted(Stage.DENY, "add deny rule");
+    assertEquals(List.of(), apply());
     assertEquals(
         List.of(
             "add deny rule", "add allow rule", "remove deny rule", "set password", "raise feature"),
@@ -100,43 +89,65 @@ class ChangeSetTest {
 
   /** Without the rejected deny rule, the later ACL changes would grant too much access. */
   @Test
-  void skipsLaterStagesExceptPasswordsAfterFailure() throws Exception {
-    addRejected(Stage.RESTRICT, "add deny rule", new TimeoutException("no response"));
-    addAccepted(Stage.RESTRICT, "delete topic");
+  void skipsOnlyTheGrantsOfTheSameUserAfterFailure() throws Exception {
+    addRejected(Stage.DENY, "add deny rule", new TimeoutException("no response"));
+    addAccepted(Stage.REVOKE, "remove allow rule");
     addAccepted(Stage.SET, "add allow rule");
     addAccepted(Stage.RELAX, "remove deny rule");
     addAccepted(Stage.PASSWORDS, "set password");
-    addAccepted(Stage.FEATURES, "raise feature");
-    assertEquals("[add deny rule: no response]", changes.apply(output.log()).toString());
-    assertEquals(List.of("add deny rule", "delete topic", "set password"), sent);
-    assertEquals(List.of("delete topic", "set password"), output.lines());
+    changes.add(
+        Subject.topic("shop"), Stage.SET, "create topic", () -> KafkaFuture.completedFuture(null));
+
+    assertEquals("[waiting: add deny rule: no response]", apply().toString());
+    assertTrue(changes.unapplied().get(0).isRevocation());
+    assertEquals(List.of("remove allow rule", "create topic", "set password"), output.lines());
   }
 
   @Test
-  void appliesAllStagesAfterRefusalOrFailedComparison() throws Exception {
-    changes.recordRefusal("Kafka cannot remove partitions.");
-    changes.recordFailure(Stage.PASSWORDS, "users cannot connect", new IOException("untrusted"));
-    addAccepted(Stage.SET, "create topic");
-    addAccepted(Stage.FEATURES, "raise feature");
-    assertEquals(
-        "[users cannot connect: untrusted]", changes.apply(output.log()).toString());
-    assertEquals(List.of("create topic", "raise feature"), output.lines());
+  void reportsChangesOfPausedSubjectWithoutSendingThem() throws Exception {
+    changes.add(PAUSED, Stage.SET, "add allow rule", () -> {
+      throw new AssertionError("sent");
+    });
+    addAccepted(Stage.REVOKE, "delete password");
+
+    assertEquals("[paused: add allow rule]", apply().toString());
+    assertEquals(List.of("delete password"), sent);
+  }
+
+  @Test
+  void stopsSendingWhenKafkaDoesNotRespond() throws Exception {
+    for (int i = 0; i < 200; i++) {
+      addRejected(Stage.SET, "change " + i, new TimeoutException("no response"));
+    }
+
+    assertEquals(200, apply().size());
+    assertEquals(50, sent.size());
   }
 
   @Test
   void startsNextStageOnlyAfterChangeHasPropagated() throws Exception {
-    changes.add(Stage.PASSWORDS, "set password", () -> KafkaFuture.completedFuture(null), () -> {
-      sent.add("check");
-      return sent.size() == 2;
-    });
+    changes.add(
+        List.of(SHOP),
+        Stage.PASSWORDS,
+        "set password",
+        () -> KafkaFuture.completedFuture(null),
+        () -> {
+          sent.add("check");
+          return sent.size() == 2;
+        });
     addAccepted(Stage.FEATURES, "raise feature");
-    assertEquals(List.of(), changes.apply(output.log()));
+    assertEquals(List.of(), apply());
     assertEquals(List.of("check", "check", "raise feature"), sent);
   }
 
-  private Failure failureOf(Stage stage, Throwable error) throws InterruptedException {
+  private List<Unapplied> apply() throws InterruptedException {
+    changes.apply(output.log());
+    return changes.unapplied();
+  }
+
+  private Code codeOf(Stage stage, Throwable error) throws InterruptedException {
     addRejected(stage, "change", error);
-    return changes.apply(output.log()).get(0);
+    return apply().get(0).code();
   }
 
   private void addAccepted(Stage stage, String description) {
@@ -150,7 +161,7 @@ class ChangeSetTest {
   }
 
   private void add(Stage stage, String description, KafkaFuture<Void> response) {
-    changes.add(stage, description, () -> {
+    changes.add(SHOP, stage, description, () -> {
       sent.add(description);
       return response;
     });

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.common.errors.SaslAuthenticationException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class LogTest {
@@ -32,20 +29,6 @@ class LogTest {
     log.printOnce("waiting for broker 2");
     assertEquals(
         List.of("waiting for broker 1", "waiting for broker 2", "waiting for broker 2"),
-        output.lines());
-  }
-
-  @Test
-  void reportsWaitingOncePerKindOfErrorAlthoughMessagesDiffer() {
-    log.reportWaitingForCluster(new ExecutionException(new TimeoutException("timed out at 1")));
-    log.reportWaitingForCluster(new ExecutionException(new TimeoutException("timed out at 2")));
-    log.reportWaitingForCluster(new TimeoutException("timed out at 3"));
-    log.reportWaitingForCluster(
-        new ExecutionException(new SaslAuthenticationException("invalid credentials")));
-    assertEquals(
-        List.of(
-            "waiting for the cluster: timed out at 1",
-            "waiting for the cluster: invalid credentials"),
         output.lines());
   }
 }

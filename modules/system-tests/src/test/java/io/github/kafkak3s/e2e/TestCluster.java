@@ -366,7 +366,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   String moverLog() {
-    return kubectl("logs deployment/kafka-provision -c mover");
+    return kubectl("logs deployment/kafka-provision");
   }
 
   /** Waits for the rollout and then for a line in the mover's log, and prints that log. */

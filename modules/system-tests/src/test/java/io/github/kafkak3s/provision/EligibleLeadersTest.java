@@ -2,16 +2,13 @@ package io.github.kafkak3s.provision;
 
 import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
-import io.github.kafkak3s.provision.ChangeSet.Failure;
 import io.github.kafkak3s.provision.ReplicaMover.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,12 +73,10 @@ class EligibleLeadersTest {
   @Test
   @Order(1)
   void postponesOnlyMinIsrChangesThatAffectOfflinePartitions() throws Exception {
-    List<Failure> failures = applyChangedMinIsr();
+    List<Unapplied> failures = applyChangedMinIsr();
     assertEquals(
-        List.of(
-            "all brokers: min.insync.replicas=2 (was 1)", "topic changed: min.insync.replicas=2"),
-        failures.stream().map(Failure::changeDescription).toList());
-    assertTrue(failures.stream().allMatch(Failure::isTemporary));
+        List.of("cluster defaults PARTITION_OFFLINE", "topic changed PARTITION_OFFLINE"),
+        failures.stream().map(Unapplied::key).toList());
     assertEquals(
         List.of("topic online: min.insync.replicas=2", "topic retained: retention.ms=-1"),
         output.lines());
@@ -134,11 +129,8 @@ class EligibleLeadersTest {
     assertEquals(Map.of(MIN_ISR, "3"), cluster.overridesOf("capped"));
   }
 
-  private List<Failure> applyChangedMinIsr() throws Exception {
-    PlacementGoals goals = new PlacementGoals(CHANGED_MIN_ISR);
-    return new ClusterChanges(CHANGED_MIN_ISR, goals, new Properties(), null, null)
-        .compareAll(admin)
-        .apply(output.log());
+  private List<Unapplied> applyChangedMinIsr() throws Exception {
+    return cluster.runPass(CHANGED_MIN_ISR, output.log());
   }
 
   private ReplicaMover moverFor(String... lines) {

@@ -8,10 +8,13 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -143,6 +146,19 @@ final class PlaintextCluster {
     }
     admin.createTopics(List.of(new NewTopic(topic, assignment))).all().get();
     awaitMetadataOnAllBrokers();
+  }
+
+  /** Runs one pass of the provisioner, and returns the unapplied items. */
+  List<Unapplied> runPass(DesiredState state, Log log) throws Exception {
+    Path client = Files.writeString(
+        nodes.workingDirectory().resolve("pass.properties"), "bootstrap.servers=" + addressOf(0));
+    try (Reconciler reconciler = new Reconciler(
+        new Arguments("unused.state", client.toString()),
+        state,
+        new TopicDeletions(new Properties()),
+        log)) {
+      return reconciler.runPass().unapplied();
+    }
   }
 
   void close() throws IOException {

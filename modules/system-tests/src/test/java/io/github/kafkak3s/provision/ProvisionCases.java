@@ -260,10 +260,6 @@ final class ProvisionCases {
     assertEquals(new LoopbackClient.Topic(1, 1), client.describeTopic("meanwhile"));
   }
 
-  /**
-   * The provisioner's init container must finish even if no broker is available yet for a topic's
-   * second replica.
-   */
   private void applyOnlyRunFinishesWithoutMovingReplicas() throws Exception {
     runExpectingExitCode(0, "topic few replicas=1");
     String[] state = {"topic few replicas=2", "topic another"};

@@ -218,8 +218,11 @@ final class ProvisionMoveCases {
   }
 
   private void keepsDrainingBrokerEmpty() throws Exception {
-    ProvisionerProcess run =
-        startProvisioner(List.of("--move"), ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, "drain 3");
+    ProvisionerProcess run = startProvisioner(
+        List.of("--watch=" + nodes.workingDirectory().resolve("report"), "--interval-ms=1000"),
+        ORDERS_TOPIC_LINE,
+        CACHE_TOPIC_LINE,
+        "drain 3");
     run.awaitLine("The cluster matches the declared state.");
     assertEquals(Set.of(0, 1, 2), replicaCounts("orders", "cache").keySet());
     admin

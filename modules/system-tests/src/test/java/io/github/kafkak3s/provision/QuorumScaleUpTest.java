@@ -81,14 +81,16 @@ class QuorumScaleUpTest {
 
   @Test
   @Order(2)
-  void makesQuorumDynamicAndCreatesNoTopicWhileControllerIsMissing() throws Exception {
+  void makesQuorumDynamicAndCreatesTopicWhileControllerIsMissing() throws Exception {
     ProvisionerRun run =
         startProvisioner("controller 0", "controller 2 CONTROLLER://kafka-2:9093", "topic early");
     run.awaitLine(WAITING);
-    assertEquals(List.of("features: kraft.version=1 (was 0)", WAITING + "2"), run.lines());
+    assertEquals(
+        List.of("create topic early", "features: kraft.version=1 (was 0)", WAITING + "2"),
+        run.lines());
     assertEquals(1, kraftVersion());
     assertEquals(Set.of(0), voters(), "the undeclared observer must not become a voter");
-    assertEquals(Set.of(), admin.listTopics().names().get());
+    assertEquals(Set.of("early"), admin.listTopics().names().get());
   }
 
   /** A line without endpoints declares a controller that joins the quorum by itself. */
@@ -107,7 +109,7 @@ class QuorumScaleUpTest {
     String[] state = {"controller 0", "controller 1 CONTROLLER://kafka-1:9093", "topic late"};
     List<String> lines = startProvisioner(state).awaitExit(0);
     assertEquals(
-        List.of("controller 1 votes in the quorum", "create topic late", SUCCESS_MESSAGE),
+        List.of("create topic late", "controller 1 votes in the quorum", SUCCESS_MESSAGE),
         lines.stream().filter(line -> !line.startsWith(WAITING)).toList());
     assertEquals(Set.of(0, 1), voters());
     cluster.awaitMetadataOnAllBrokers();

@@ -134,7 +134,27 @@ public record Cluster(
     return !topics.isEmpty()
         || security.isPresent() && !security.get().users().isEmpty()
         || isScaledUp()
-        || ReplicaMoves.of(this).needProvisioner();
+        || ReplicaMoves.of(this).needProvisioner()
+        || revokesUndeclaredUsers()
+        || needsProvisionerAfterRestore();
+  }
+
+  /** Only the provisioner resumes the retention that a restore has suspended. */
+  private boolean needsProvisionerAfterRestore() {
+    return backup().isPresent()
+        && hasCurrentProvisioner()
+        && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
+  }
+
+  /** Returns false if the bundle keeps the provisioner of an earlier release. */
+  public boolean hasCurrentProvisioner() {
+    return defaults.provisioner() == Defaults.ProvisionerVersion.CURRENT;
+  }
+
+  /** Returns whether clients authenticate, and kafka.yaml is the complete list of users. */
+  public boolean revokesUndeclaredUsers() {
+    return security.filter(Security::usesAuthorizer).isPresent()
+        && spec().value(KafkaSpec.PROVISIONER).revokesUndeclaredUsers();
   }
 
   /** Returns whether the cluster uses a dynamic quorum, which controllers can join at runtime. */

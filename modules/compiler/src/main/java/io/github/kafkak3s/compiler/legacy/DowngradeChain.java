@@ -34,6 +34,9 @@ public final class DowngradeChain implements LegacyOutputHooks {
         && defaults.isAtLeast(Level.IN_SYNC_READINESS)) {
       downgrades.add(new ReadinessScript(cluster));
     }
+    if (!cluster.hasCurrentProvisioner()) {
+      downgrades.add(new OnePassProvisioner(cluster));
+    }
     if (defaults.provisioner().compareTo(ProvisionerVersion.FIRST_MOVER) < 0) {
       downgrades.add(new ReleasedProvisioner(cluster));
     }

@@ -129,7 +129,7 @@ public final class Containers {
    * Returns a container with the Kafka image that meets the {@code restricted} Pod Security
    * Standard.
    */
-  static Container createWithKafkaImage(String name, Cluster cluster) {
+  public static Container createWithKafkaImage(String name, Cluster cluster) {
     return createRestrictedContainer(name, cluster.image().reference(), cluster);
   }
 

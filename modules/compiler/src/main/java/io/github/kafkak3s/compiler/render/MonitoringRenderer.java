@@ -25,9 +25,21 @@ public final class MonitoringRenderer {
 
   static GenericObject renderAlerts(Cluster cluster) {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
-        readTemplate("alerts.yaml") + readTemplate("certificate-alert.yaml"), cluster));
+        readTemplate("alerts.yaml")
+            + readTemplate("certificate-alert.yaml")
+            + provisionerAlerts(cluster),
+        cluster));
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
+  }
+
+  private static String provisionerAlerts(Cluster cluster) {
+    if (!cluster.needsProvisioner() || !cluster.hasCurrentProvisioner()) {
+      return "";
+    }
+    return readTemplate("provisioner-alerts.yaml")
+        .replace("@namespace@", cluster.namespace())
+        .replace("@provisioner@", ProvisionRenderer.deploymentName(cluster));
   }
 
   /**

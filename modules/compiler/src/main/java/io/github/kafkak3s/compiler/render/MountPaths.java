@@ -15,7 +15,7 @@ public final class MountPaths {
   static final String PROVISIONER_JAR_DIRECTORY = "/etc/kafka-k3s-program";
 
   /** The user passwords, mounted only in the provisioner. */
-  static final String PASSWORDS = "/etc/kafka-k3s-passwords";
+  public static final String PASSWORDS = "/etc/kafka-k3s-passwords";
 
   /** The {@code LOG_DIR} that Kafka's start scripts and the JVM write to. */
   static final String LOGS = "/var/log/kafka";

@@ -49,6 +49,36 @@ final class PatchApplier {
 
   /** Returns the object with its patches applied. A failing patch is reported and skipped. */
   Map<String, Object> applyTo(Map<String, Object> object) {
+    return FormerProvisionerLayout.appliesTo(object) && !all.isEmpty()
+        ? applyToProvisioner(object)
+        : applyMatchingPatches(object);
+  }
+
+  /**
+   * Patches the provisioner's pod in its current or its former layout, whichever fits the patches
+   * better.
+   */
+  private Map<String, Object> applyToProvisioner(Map<String, Object> deployment) {
+    FormerProvisionerLayout former = new FormerProvisionerLayout(deployment);
+    PatchApplier currentTrial =
+        new PatchApplier(all, variables.appendsListValues(), new Findings());
+    PatchApplier formerTrial = new PatchApplier(all, variables.appendsListValues(), new Findings());
+    boolean canRun = former.canRun(currentTrial.applyMatchingPatches(deployment));
+    formerTrial.applyMatchingPatches(former.expand());
+    if (canRun && currentTrial.fitsAtLeastAsWellAs(formerTrial)) {
+      return applyMatchingPatches(deployment);
+    }
+    return former.collapse(applyMatchingPatches(former.expand()));
+  }
+
+  private boolean fitsAtLeastAsWellAs(PatchApplier other) {
+    if (findings.hasErrors() != other.findings.hasErrors()) {
+      return !findings.hasErrors();
+    }
+    return findings.sorted().size() <= other.findings.sorted().size();
+  }
+
+  private Map<String, Object> applyMatchingPatches(Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     String target = formatTarget(kind, YamlTrees.valueAt(object, "metadata", "name"));
     rendered.add(target);

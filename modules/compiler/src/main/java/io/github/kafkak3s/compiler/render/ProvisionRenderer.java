@@ -2,10 +2,11 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -20,22 +21,24 @@ import java.util.Map;
  * Renders the provisioner, which applies topics and users to the running cluster. It consists of
  * the desired state, the jar, and a Deployment that runs the jar in the Kafka image.
  *
- * <p>An init container applies the topics and users, so the pod is ready once they exist. It runs
- * whenever the desired state changes, even on a rollback, when a completed Job would not run again.
- * The {@code mover} container then moves replicas, for hours if necessary, without affecting
- * readiness.
+ * <p>The pod keeps running, and is ready while topics and users match the desired state. Each
+ * change of that state replaces the pod, so a finished rollout means that the commit is applied.
  */
 public final class ProvisionRenderer {
   public static final String PROVISION_CONTAINER_NAME = "provision";
 
-  private static final String MOVER_CONTAINER_NAME = "mover";
-  private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
+  private static final String REPORT_DIRECTORY = MountPaths.TMP + "/provision";
+  static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
+
+  private static final String JVM_OPTIONS =
+      "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
   /**
-   * The shell command that runs the replica mover and then idles, which frees the JVM's memory. If
-   * the mover fails, the container restarts.
+   * Saves memory: the heap starts small, and Log4j's core, whose output is discarded, is not
+   * loaded.
    */
-  private static final String RUN_THEN_IDLE = "\"$@\" && exec tail -f /dev/null";
+  private static final String SMALL_FOOTPRINT_OPTIONS = " -Xms16m -Xmn8m"
+      + " -Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory";
 
   private ProvisionRenderer() {}
 
@@ -83,18 +86,8 @@ public final class ProvisionRenderer {
    * @param checksum the checksum of all mounted ConfigMaps
    */
   static Deployment renderDeployment(Cluster cluster, List<String> states, String checksum) {
-    Container provision = renderContainer(cluster, MountPaths.CONFIG);
-    provision.setCommand(buildCommand(cluster, "--apply"));
-    provision.setResources(containerResources(cluster));
-    // The idle container exists only so that patches that refer to it, by name or as the first
-    // container, remain valid.
-    Container idle = Containers.createWithKafkaImage("idle", cluster);
-    idle.setCommand(List.of("tail", "-f", "/dev/null"));
-    idle.setResources(Containers.createResourceRequirements(
-        Map.of("cpu", "1m", "memory", "16Mi"), Pool.helperLimits(cluster.pools(), "100m", "32Mi")));
     PodSpec pod = renderPodSpec(cluster, states, jarConfigMapName(cluster));
-    pod.setInitContainers(List.of(provision));
-    pod.setContainers(List.of(idle, renderMoverContainer(cluster)));
+    pod.setContainers(List.of(renderWatchingContainer(cluster)));
     // Lower ndots, because the bootstrap host name has only four dots. With the default of 5, the
     // musl resolver tries the Kubernetes node's search domains first, and gives up if one of them
     // answers without a record.
@@ -105,43 +98,30 @@ public final class ProvisionRenderer {
         cluster, deploymentName(cluster), Labels.PROVISIONER_LABEL, checksum, pod);
   }
 
-  private static Container renderMoverContainer(Cluster cluster) {
-    Container mover = renderContainer(cluster, MountPaths.CONFIG);
-    mover.setName(MOVER_CONTAINER_NAME);
-    List<String> command =
-        new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER_CONTAINER_NAME));
-    command.addAll(buildCommand(cluster, "--move"));
-    mover.setCommand(command);
-    // The mover container does not manage users, so it gets no passwords.
-    mover.setArgs(List.of(
-        MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY)));
-    mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
-    mover.setResources(containerResources(cluster));
-    return mover;
+  private static Container renderWatchingContainer(Cluster cluster) {
+    Container container = renderContainer(cluster, MountPaths.CONFIG);
+    container.setCommand(buildCommand(cluster, JVM_OPTIONS + SMALL_FOOTPRINT_OPTIONS));
+    container.getCommand().add("--watch=" + REPORT_DIRECTORY);
+    container.setResources(Containers.createResourceRequirements(
+        Map.of("cpu", "20m", "memory", "128Mi"),
+        Pool.helperLimits(cluster.pools(), "500m", "256Mi")));
+    Probe probe = new Probe();
+    probe.setExec(
+        new ExecAction(List.of("/bin/sh", "-c", "test -f " + REPORT_DIRECTORY + "/ready")));
+    container.setReadinessProbe(Probes.applyTimings(probe, 5, 10, 2));
+    return container;
   }
 
-  /**
-   * Returns the resources of a provisioner container. The requests are low, because the pod
-   * reserves them for its whole lifetime and is mostly idle.
-   */
-  private static ResourceRequirements containerResources(Cluster cluster) {
-    return Containers.createResourceRequirements(
-        Map.of("cpu", "20m", "memory", "64Mi"),
-        Pool.helperLimits(cluster.pools(), "500m", "256Mi"));
-  }
-
-  private static List<String> buildCommand(Cluster cluster, String... options) {
-    List<String> command = new ArrayList<>(List.of(
+  private static List<String> buildCommand(Cluster cluster, String jvmOptions) {
+    return new ArrayList<>(List.of(
         Containers.ENV_BINARY,
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xmx64m",
-        "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        jvmOptions,
         "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
             + BundledProgram.PROVISION.fileName(),
         cluster.image().kind().toolPath("kafka-run-class"),
         MAIN_CLASS));
-    command.addAll(List.of(options));
-    return command;
   }
 
   /** Returns the provisioner's pod spec, without containers. */
@@ -154,14 +134,14 @@ public final class ProvisionRenderer {
   }
 
   /**
-   * Returns the provisioner container.
+   * Returns a container that runs the provisioner once.
    *
    * @param state the path of the desired state
    */
   public static Container renderContainer(Cluster cluster, String state) {
     Container container = Containers.createWithKafkaImage(PROVISION_CONTAINER_NAME, cluster);
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
-    container.setCommand(buildCommand(cluster));
+    container.setCommand(buildCommand(cluster, JVM_OPTIONS));
     List<String> arguments = new ArrayList<>();
     arguments.add(state);
     arguments.add(MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY));

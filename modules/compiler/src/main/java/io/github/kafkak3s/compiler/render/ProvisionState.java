@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
@@ -9,10 +11,13 @@ import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
+import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,13 +50,20 @@ public final class ProvisionState {
       part.append(line);
     }
     parts.add(part.toString());
+    if (parts.size() > 1 && cluster.hasCurrentProvisioner()) {
+      // The ConfigMaps are updated one by one. A mix of two commits could lack a user or an ACL.
+      String checksum = new Checksum().add(String.join("", parts)).toHexAndReset();
+      parts.replaceAll(text -> text + "part " + checksum + " " + parts.size() + "\n");
+    }
     return parts;
   }
 
   /** Returns the complete desired state as text. */
   public static String renderDesiredState(Cluster cluster) {
     StringBuilder text = new StringBuilder(
-        "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
+        cluster.revokesUndeclaredUsers()
+            ? "# The desired state of the cluster. Users that are not listed here lose their access.\n"
+            : "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
     // Since Kafka 4.1, a running cluster applies a changed min.insync.replicas only if it is set as
     // a dynamic default. If pools have different values, the controllers' value is used.
     String minIsr = cluster.controllers().get(0).options().get(MIN_ISR).strip();
@@ -69,7 +81,16 @@ public final class ProvisionState {
         text.append("history guarded\n");
       }
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
+      if (cluster.hasCurrentProvisioner()) {
+        backup
+            .restore()
+            .ifPresent(restore -> restore
+                .restoredNamesByTopic()
+                .values()
+                .forEach(name -> text.append("restoring " + name + "\n")));
+      }
     });
+    appendPolicy(cluster, text);
     appendReplicaMoves(cluster, text);
     RetentionState.appendState(cluster, text);
     for (Topic topic : cluster.topics()) {
@@ -78,11 +99,28 @@ public final class ProvisionState {
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
       appendSettingsAndNewline(topic.config(), text);
     }
-    cluster.security().filter(security -> !security.users().isEmpty()).ifPresent(security -> {
-      text.append("login ").append(authenticationMethod(security)).append('\n');
-      security.users().forEach(user -> appendUser(user, text));
-    });
+    cluster
+        .security()
+        .filter(security -> !security.users().isEmpty()
+            || (security.usesAuthorizer() && cluster.hasCurrentProvisioner()))
+        .ifPresent(security -> {
+          text.append("login ").append(authenticationMethod(security)).append('\n');
+          security.users().forEach(user -> appendUser(user, text));
+        });
     return text.toString();
+  }
+
+  private static void appendPolicy(Cluster cluster, StringBuilder text) {
+    ProvisionerSpec policy = cluster.spec().value(KafkaSpec.PROVISIONER);
+    if (policy.value(ProvisionerSpec.PAUSED)) {
+      text.append("corrections paused\n");
+    }
+    if (cluster.revokesUndeclaredUsers()) {
+      text.append("undeclared revoke\n");
+    }
+    policy
+        .value(ProvisionerSpec.EXEMPT_USERS)
+        .forEach(user -> text.append("exempt " + URLEncoder.encode(user.value(), UTF_8) + "\n"));
   }
 
   private static void appendReplicaMoves(Cluster cluster, StringBuilder text) {

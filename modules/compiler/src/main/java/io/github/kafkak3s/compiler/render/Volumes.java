@@ -192,9 +192,13 @@ public final class Volumes {
     List<Map<String, Object>> sources = new ArrayList<>();
     for (User user : cluster.security().orElseThrow().presentUsers()) {
       Map<String, Object> item = Map.of("key", "password", "path", user.name());
-      sources.add(Map.of(
-          "secret",
-          Map.of("name", User.secretName(cluster.name(), user.name()), "items", List.of(item))));
+      Map<String, Object> secret =
+          Json.object("name", User.secretName(cluster.name(), user.name()), "items", List.of(item));
+      if (cluster.hasCurrentProvisioner()) {
+        // A missing Secret must delay only its own user, not the start of the pod.
+        secret.put("optional", true);
+      }
+      sources.add(Map.of("secret", secret));
     }
     return createVolume(PASSWORDS, "projected", Map.of("sources", sources));
   }

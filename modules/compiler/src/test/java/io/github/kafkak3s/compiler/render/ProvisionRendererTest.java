@@ -81,7 +81,7 @@ class ProvisionRendererTest {
             .forEach(container -> limited.add(Trees.valueAt(container, "name")));
       }
     }
-    assertEquals(List.of("format", "kafka", "exporter", "provision", "idle", "mover"), limited);
+    assertEquals(List.of("format", "kafka", "exporter", "provision"), limited);
   }
 
   /** A ResourceQuota can require the requests and limits of both CPU and memory. */

@@ -30,11 +30,19 @@ public final class Provisioner {
       List.of(StateLine.REPLICAS, "min.insync.replicas");
 
   /**
-   * The lines that do not apply to a local cluster, which starts with its final set of nodes and
-   * runs no backup Jobs.
+   * The lines that do not apply to a local cluster, which starts with its final set of nodes, runs
+   * no backup Jobs, and has its own test user.
    */
-  private static final Set<Kind> OMITTED_LINES =
-      EnumSet.of(Kind.CONTROLLER, Kind.ADDED, Kind.DRAIN, Kind.REMOVED, Kind.HISTORY, Kind.RESTORE);
+  private static final Set<Kind> OMITTED_LINES = EnumSet.of(
+      Kind.CONTROLLER,
+      Kind.ADDED,
+      Kind.DRAIN,
+      Kind.REMOVED,
+      Kind.HISTORY,
+      Kind.RESTORE,
+      Kind.RESTORING,
+      Kind.UNDECLARED,
+      Kind.CORRECTIONS);
 
   private final Process process;
   private final CompletableFuture<List<String>> lines;

@@ -1,9 +1,12 @@
 package io.github.kafkak3s.manifests.provisioner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -109,6 +112,27 @@ public final class StateFile {
     SortedSet<Integer> ids = new TreeSet<>();
     lines(kind).forEach(line -> line.nodeId().ifPresent(ids::add));
     return ids;
+  }
+
+  /** Returns whether undeclared users lose their access, unless they are exempt. */
+  public boolean revokesUndeclaredUsers() {
+    return has(Kind.UNDECLARED, "revoke");
+  }
+
+  /** Returns whether an exemption matches a principal, which is given without {@code User:}. */
+  public boolean isExempt(String name) {
+    return byName.getOrDefault(Kind.EXEMPT, Map.of()).keySet().stream().anyMatch(pattern -> {
+      String encoded = URLEncoder.encode(name, UTF_8);
+      boolean isPrefix = pattern.length() > 1 && pattern.endsWith("*");
+      return isPrefix
+          ? encoded.startsWith(pattern.substring(0, pattern.length() - 1))
+          : encoded.equals(pattern);
+    });
+  }
+
+  /** Returns whether the provisioner only reports differences. */
+  public boolean isPaused() {
+    return has(Kind.CORRECTIONS, "paused");
   }
 
   /** Returns whether the provisioner adds missing replicas to all topics, as after a scale-up. */

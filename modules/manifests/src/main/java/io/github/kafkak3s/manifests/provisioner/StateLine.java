@@ -37,6 +37,10 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     HISTORY,
     /** {@code restore <id>}: a restore that must complete first. */
     RESTORE,
+    /**
+     * {@code restoring orders}: a topic that the restore creates, unless it restores all topics.
+     */
+    RESTORING,
     /** {@code added 3}: a broker that joined the running cluster. */
     ADDED,
     /** {@code drain 3}: a broker whose replicas move away. */
@@ -55,6 +59,12 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     REPLACES,
     /** {@code login scram-sha-512}: the users' authentication method. */
     LOGIN,
+    /** {@code undeclared revoke}: undeclared users lose their access. */
+    UNDECLARED,
+    /** {@code exempt legacy-*}: an undeclared user or a prefix that is left alone, URL-encoded. */
+    EXEMPT,
+    /** {@code corrections paused}: differences are only reported. */
+    CORRECTIONS,
     /** {@code user shop}, with optional quotas: a declared user. */
     USER,
     /** {@code allow shop write topic orders}: an ACL that allows an operation. */

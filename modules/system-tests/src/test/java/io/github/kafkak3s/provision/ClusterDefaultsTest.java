@@ -1,14 +1,11 @@
 package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.loopback.BareNodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
 @Tag("slow")
-class ClusterChangesTest {
+class ClusterDefaultsTest {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final String OFFSETS_TOPIC = "__consumer_offsets";
   private static final ConfigResource ALL_BROKERS =
@@ -58,45 +55,42 @@ class ClusterChangesTest {
 
   @Test
   void postponesClusterDefaultWhileUndeclaredTopicsNeedReplicas() throws Exception {
-    ClusterChanges changes = changesFor("replicate * replicas=3", "default " + MIN_ISR + "=2");
-    assertEquals(List.of(), apply(changes.compareAll(admin)));
-    assertTrue(changes.hasPostponedConfigs());
+    List<String> state = List.of("replicate * replicas=3", "default " + MIN_ISR + "=2");
+    assertEquals(List.of(), apply(state));
+
     assertEquals(
-        List.of("all brokers: min.insync.replicas=2 (was 1)"), applyPostponedConfigs(changes));
+        List.of("all brokers: min.insync.replicas=2 (was 1)"), applyPostponedConfigs(state));
   }
 
   @Test
   void capsOnlyTheDeclaredTopicThatNeedsReplicas() throws Exception {
     cluster.createTopic("growing", 0, Map.of());
     cluster.createTopic("complete", 0, Map.of());
-    ClusterChanges changes = changesFor(
+    List<String> state = List.of(
         "topic growing replicas=3", "topic complete replicas=1", "default " + MIN_ISR + "=2");
     assertEquals(
         List.of(
             "all brokers: min.insync.replicas=2 (was 1)", "topic growing: min.insync.replicas=1"),
-        apply(changes.compareAll(admin)));
+        apply(state));
     assertEquals(
         List.of("topic growing: min.insync.replicas removed (was 1)"),
-        applyPostponedConfigs(changes));
+        applyPostponedConfigs(state));
   }
 
   @Test
   void postponesInternalTopicUntilItHasItsReplicasAndKeepsItsOtherOverrides() throws Exception {
-    ClusterChanges changes =
-        changesFor("replicate " + OFFSETS_TOPIC + " replicas=3 " + MIN_ISR + "=2");
-    assertEquals(List.of(), apply(changes.compareAll(admin)));
-    assertTrue(changes.hasPostponedConfigs());
-    applyPostponedConfigs(changes);
+    List<String> state = List.of("replicate " + OFFSETS_TOPIC + " replicas=3 " + MIN_ISR + "=2");
+    assertEquals(List.of(), apply(state));
+
+    applyPostponedConfigs(state);
     assertEquals(
         Map.of("cleanup.policy", "compact", MIN_ISR, "2"), cluster.overridesOf(OFFSETS_TOPIC));
   }
 
   @Test
   void skipsInternalTopicThatKafkaHasNotCreatedYet() throws Exception {
-    ClusterChanges changes =
-        changesFor("replicate __transaction_state replicas=3 " + MIN_ISR + "=2");
-    assertEquals(List.of(), apply(changes.compareAll(admin)));
-    assertFalse(changes.hasPostponedConfigs());
+    List<String> state = List.of("replicate __transaction_state replicas=3 " + MIN_ISR + "=2");
+    assertEquals(List.of(), apply(state));
   }
 
   @Test
@@ -105,23 +99,19 @@ class ClusterChangesTest {
     cluster.awaitMetadataOnAllBrokers();
     assertEquals(
         List.of("all brokers: min.insync.replicas=2 (was 1)"),
-        apply(changesFor("default " + MIN_ISR + "=2").compareAll(admin)));
+        apply(List.of("default " + MIN_ISR + "=2")));
   }
 
-  private static ClusterChanges changesFor(String... lines) {
-    DesiredState state = new DesiredState(List.of(lines));
-    return new ClusterChanges(state, new PlacementGoals(state), new Properties(), null, null);
+  /** Applies a state in which the single existing replica is all that the topics need. */
+  private static List<String> applyPostponedConfigs(List<String> state) throws Exception {
+    return apply(
+        state.stream().map(line -> line.replace("replicas=3", "replicas=1")).toList());
   }
 
-  /** Compares and applies the configs as the provisioner does once all replicas exist. */
-  private static List<String> applyPostponedConfigs(ClusterChanges changes) throws Exception {
-    return apply(changes.compareConfigs(admin, Map.of()));
-  }
-
-  /** Applies the changes and returns their descriptions. */
-  private static List<String> apply(ChangeSet changes) throws Exception {
+  /** Runs a pass and returns the descriptions of its changes. */
+  private static List<String> apply(List<String> state) throws Exception {
     RecordedLog output = new RecordedLog();
-    assertEquals(List.of(), changes.apply(output.log()));
+    assertEquals(List.of(), cluster.runPass(new DesiredState(state), output.log()));
     cluster.awaitMetadataOnAllBrokers();
     return output.lines();
   }

@@ -1,0 +1,57 @@
+package io.github.kafkak3s.provision;
+
+import io.github.kafkak3s.provision.Unapplied.Code;
+import io.github.kafkak3s.provision.Unapplied.State;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The findings of one pass. */
+final class PassResult {
+  private final List<Unapplied> unapplied;
+  private final boolean isPaused;
+  private final Set<String> undeclaredTopics = new TreeSet<>();
+  private final Set<String> undeclaredUsers = new TreeSet<>();
+
+  PassResult(List<Unapplied> unapplied, boolean isPaused) {
+    this.unapplied = unapplied;
+    this.isPaused = isPaused;
+  }
+
+  List<Unapplied> unapplied() {
+    return unapplied;
+  }
+
+  /** Returns the unapplied items except replica moves, which take hours without being a problem. */
+  List<Unapplied> problems() {
+    return unapplied.stream()
+        .filter(item -> item.code() != Code.MOVING_REPLICAS)
+        .collect(Collectors.toList());
+  }
+
+  boolean has(Code code) {
+    return unapplied.stream().anyMatch(item -> item.code() == code);
+  }
+
+  boolean has(State state) {
+    return problems().stream().anyMatch(item -> item.state() == state);
+  }
+
+  /** Returns whether the pass could start, which needs Kafka and the complete desired state. */
+  boolean hasStarted() {
+    return unapplied.stream().noneMatch(item -> item.subject().equals(Subject.KAFKA));
+  }
+
+  boolean isPaused() {
+    return isPaused;
+  }
+
+  Set<String> undeclaredTopics() {
+    return undeclaredTopics;
+  }
+
+  Set<String> undeclaredUsers() {
+    return undeclaredUsers;
+  }
+}

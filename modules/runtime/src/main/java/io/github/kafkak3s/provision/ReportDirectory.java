@@ -1,0 +1,119 @@
+package io.github.kafkak3s.provision;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files of a running provisioner: {@code report.json} for the status goal, {@code ready} for
+ * the readiness probe, and the ids for {@link TopicDeletions}, which must survive a container
+ * restart.
+ */
+final class ReportDirectory {
+  private static final String READY = "ready";
+  private static final String DELETIONS = "deletions.properties";
+
+  private final Path directory;
+  private final Properties absentTopicIds = new Properties();
+  private Map<String, Instant> firstSeen = Map.of();
+  private long passes;
+
+  ReportDirectory(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    Files.deleteIfExists(directory.resolve(READY));
+    if (Files.exists(directory.resolve(DELETIONS))) {
+      absentTopicIds.load(new StringReader(Files.readString(directory.resolve(DELETIONS))));
+    }
+  }
+
+  /** Returns deletions whose records are saved with each report. */
+  TopicDeletions deletions() {
+    return new TopicDeletions(absentTopicIds);
+  }
+
+  /** Returns whether the last report lacks the item. */
+  boolean isNew(Unapplied item) {
+    return !firstSeen.containsKey(item.key());
+  }
+
+  void publish(PassResult result) throws IOException {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Map<String, Instant> seen = new HashMap<>();
+    result
+        .unapplied()
+        .forEach(item -> seen.put(item.key(), firstSeen.getOrDefault(item.key(), now)));
+    firstSeen = seen;
+    passes++;
+    // Topic names and ids need no escaping.
+    replace(
+        DELETIONS,
+        absentTopicIds.entrySet().stream()
+            .map(id -> id.getKey() + "=" + id.getValue() + "\n")
+            .collect(Collectors.joining()));
+    if (result.problems().isEmpty()) {
+      replace(READY, "");
+    } else {
+      Files.deleteIfExists(directory.resolve(READY));
+    }
+    replace("report.json", toJson(result, now));
+  }
+
+  private void replace(String name, String text) throws IOException {
+    Path temporary = Files.writeString(directory.resolve(name + ".tmp"), text);
+    Files.move(temporary, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** The JSON is written without Jackson, whose classes would add to the pod's memory. */
+  private String toJson(PassResult result, Instant now) {
+    return "{\"version\":1,\"time\":" + quote(now.toString())
+        + ",\"pass\":" + passes
+        + ",\"paused\":" + result.isPaused()
+        + ",\n \"items\":" + array(result.unapplied().stream().map(this::toJson))
+        + ",\n \"undeclaredTopics\":"
+        + array(result.undeclaredTopics().stream().map(ReportDirectory::quote))
+        + ",\n \"undeclaredUsers\":"
+        + array(result.undeclaredUsers().stream().map(ReportDirectory::quote))
+        + "}\n";
+  }
+
+  private String toJson(Unapplied item) {
+    return "{\"kind\":" + quote(item.subject().kind())
+        + ",\"name\":" + quote(item.subject().name())
+        + ",\"state\":" + token(item.state())
+        + ",\"code\":" + token(item.code())
+        + ",\"revocation\":" + item.isRevocation()
+        + ",\"since\":" + quote(firstSeen.get(item.key()).toString())
+        + ",\"message\":" + quote(item.message()) + "}";
+  }
+
+  private static String array(Stream<String> values) {
+    return values.collect(Collectors.joining(",\n  ", "[", "]"));
+  }
+
+  private static String token(Enum<?> value) {
+    return quote(value.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+  }
+
+  private static String quote(String text) {
+    StringBuilder json = new StringBuilder("\"");
+    for (int i = 0; i < text.length(); i++) {
+      char character = text.charAt(i);
+      if (character < ' ' || character > '~' || character == '"' || character == '\\') {
+        json.append(String.format(Locale.ROOT, "\\u%04x", (int) character));
+      } else {
+        json.append(character);
+      }
+    }
+    return json.append('"').toString();
+  }
+}
