@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -98,34 +97,6 @@ final class BackupGuard {
       isLedgerOffline = true;
     }
     return new BackupGuard(state, ledger, topics, isLedgerOffline);
-  }
-
-  static BackupGuard read(Admin admin, DesiredState state, Properties client)
-      throws ExecutionException, InterruptedException {
-    return read(admin, state, new BackupLedger(client));
-  }
-
-  Optional<String> reasonToWait(Admin admin) {
-    return (isRestorePending() ? Optional.of(RESTORE_PENDING) : pendingRecovery())
-        .map(Block::message);
-  }
-
-  List<Item> existingTopicsWithoutHold() {
-    List<Item> declared = state.itemsOfKind("topic");
-    declared.removeIf(
-        topic -> !topics.containsKey(topic.name()) || !heldConfigs(topic.name()).isEmpty());
-    return declared;
-  }
-
-  List<Item> excludeMissingTopicsWithBackup(ChangeSet changes) {
-    List<Item> declared = state.itemsOfKind("topic");
-    for (Item topic : List.copyOf(declared)) {
-      blockOf(topic.name()).filter(block -> !topic.isAbsent()).ifPresent(block -> {
-        declared.remove(topic);
-        changes.recordRefusal(block.message());
-      });
-    }
-    return declared;
   }
 
   /** Returns why a topic must not be created or altered now. It may always be deleted. */

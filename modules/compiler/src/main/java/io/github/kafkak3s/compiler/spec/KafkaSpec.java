@@ -101,6 +101,11 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "none",
       "The broker pods whose replicas are moved to the other brokers. Drain a broker before you"
           + " remove it or discard its disk. See [scaling.md](scaling.md).");
+  public static final Field<KafkaSpec, ProvisionerSpec> PROVISIONER = SECTION_TYPE.optional(
+      "provisioner",
+      ProvisionerSpec.SECTION_TYPE,
+      "undeclared users keep their access",
+      "Revokes undeclared users, or pauses corrections. See [security.md](security.md) and [topics.md](topics.md).");
   public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SECTION_TYPE.optional(
       "rebalance",
       RebalanceSpec.SECTION_TYPE,
