@@ -22,7 +22,7 @@ public final class BackupSpec extends SpecSection<BackupSpec> {
   public static final Field<BackupSpec, BackupRepository> REPOSITORY = SECTION_TYPE.required(
       "repository",
       new BackupRepositoryType(),
-      "The restic repository, which the first backup creates: `s3:`, `b2:`, `azure:`, `gs:`,"
+      "The restic repository, which is created on first use: `s3:`, `b2:`, `azure:`, `gs:`,"
           + " `swift:` or `rest:` as in restic, `nfs:<server>:/<path>`, or `pvc:<claim>/<path>`."
           + " Keep it outside the cluster's failure domain.");
   public static final Field<BackupSpec, String> SECRET = SECTION_TYPE.optional(
