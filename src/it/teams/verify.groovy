@@ -1,6 +1,6 @@
 def log = new File(basedir, 'build.log').text
 assert log.contains('platform/deploy is up to date with platform/kafka.yaml')
-assert log.contains('"const": "KafkaTeam"')
+assert new groovy.json.JsonSlurper().parse(new File(basedir, 'kafka-team.schema.json')).get('properties').kind['const'] == 'KafkaTeam'
 ['orders', 'billing'].each {
   assert new File(basedir, "platform/target/kafka-k3s/secrets/prod/bus-user-${it}.yaml").isFile()
 }

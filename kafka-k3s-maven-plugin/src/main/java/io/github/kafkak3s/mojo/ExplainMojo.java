@@ -31,8 +31,8 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private String page;
 
   /**
-   * The JSON Schema to print for your editor: {@code cluster} for kafka.yaml, or {@code team} for
-   * team files.
+   * The JSON Schema to write to the project directory, for your editor: {@code cluster} for
+   * kafka.yaml, or {@code team} for team files.
    */
   @Parameter(property = "schema")
   private String schema;
@@ -61,7 +61,7 @@ public final class ExplainMojo extends AbstractClusterMojo {
       return;
     }
     if (schema != null && rule == null && page == null) {
-      new SchemaTask(schema).run();
+      new SchemaTask(module(), schema).run();
       return;
     }
     new ExplainTask(module(), environment(), pod, this::stepsPerCluster).run(rule, page);

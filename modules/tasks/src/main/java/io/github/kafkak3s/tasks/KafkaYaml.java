@@ -42,11 +42,16 @@ public final class KafkaYaml {
           "restore the file, or set kafka-k3s.file to its new path. If no cluster is"
               + " deployed from the manifests any more, delete " + outputName);
     } else if (module.isFirstOfBuildWithoutKafkaYaml()) {
+      String init = "run " + module.goalCommand("init", Map.of()) + " to write a starter file";
+      boolean isSubmodule = Files.exists(module.paths().base().resolveSibling("pom.xml"));
       findings.add(
           InputRules.UNREADABLE_INPUT,
           location,
           "there is no such file in any module",
-          "run " + module.goalCommand("init", Map.of()) + " to write a starter file");
+          isSubmodule
+              ? "if the cluster is in another module, run the goal at the root of the build. Otherwise, "
+                  + init
+              : init);
     }
   }
 }

@@ -1,21 +1,28 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
+import java.nio.file.Path;
 
 /**
- * Prints a JSON Schema to standard output, without the prefixes of the build log.
+ * Writes a JSON Schema to the project directory. Redirecting the build log would not do, because
+ * some Maven distributions add terminal escape codes to it.
  *
  * @param name {@code cluster} for kafka.yaml, or {@code team} for team files
  */
-public record SchemaTask(String name) {
-  public void run() throws TaskFailureException {
-    String schema = switch (name) {
-      case "cluster" -> KafkaYamlSchema.generateJson();
-      case "team" -> KafkaYamlSchema.generateTeamJson();
+public record SchemaTask(BuildModule module, String name) {
+  public void run() throws TaskExecutionException, TaskFailureException {
+    switch (name) {
+      case "cluster" -> write(KafkaYamlSchema.FILE_NAME, KafkaYamlSchema.generateJson());
+      case "team" -> write(KafkaYamlSchema.TEAM_FILE_NAME, KafkaYamlSchema.generateTeamJson());
       default ->
         throw new TaskFailureException(
             "There is no schema \"" + name + "\". Use -Dschema=cluster or -Dschema=team");
-    };
-    Console.stdout().print(schema);
+    }
+  }
+
+  private void write(String fileName, String schema) throws TaskExecutionException {
+    Path file = module.paths().base().resolve(fileName);
+    LintStep.writeTextFile(file, schema, "");
+    module.log().info("Wrote " + module.paths().displayPath(file));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests sizes, counts and lists in the spellings that people type. */
-class TypedValuesTest {
+class ConfigValueTest {
   private static final String CLUSTER = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
