@@ -14,7 +14,8 @@ final class Diagrams {
   static String replaceWithDescriptions(String markdown) {
     return DIAGRAM
         .matcher(markdown)
-        .replaceAll(diagram -> Matcher.quoteReplacement(describe(diagram.group(), diagram.group(1))));
+        .replaceAll(
+            diagram -> Matcher.quoteReplacement(describe(diagram.group(), diagram.group(1))));
   }
 
   private static String describe(String diagram, String indentation) {
