@@ -1763,7 +1763,7 @@ partitions: |
   Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
 ---
 state: only topic deleted by hand
-bundle: one-topic
+bundle: one-topic-one-pass
 partitions: The cluster has no topics.
 ---
 state: topics that Kafka has not listed
@@ -1771,7 +1771,7 @@ bundle: one-topic
 partitions: ""
 ---
 state: declared topic that the provisioner has yet to create
-bundle: one-topic
+bundle: one-topic-one-pass
 partitions: |
   Topic: t Configs:
   Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
@@ -1807,7 +1807,7 @@ partitions: |
 changes: {Pod/*: {status: {conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-12-20T18:34:11Z"}]}}}
 ---
 state: topic config changed by hand
-bundle: one-topic
+bundle: one-topic-one-pass
 partitions: |
   Topic: notes PartitionCount: 2 Configs: min.insync.replicas=1,cleanup.policy=delete,min.cleanable.dirty.ratio=0.5
   Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
@@ -2111,7 +2111,7 @@ bundle: broker-draining
 partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,100\tIsr: 0,100\n"
 ---
 state: drain that a cordoned broker blocks
-bundle: broker-draining
+bundle: broker-draining-one-pass
 partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,100\tIsr: 0,1,100\n"
 changes:
   Pod/kafka-provision-7d4f9c-x2x4k: {status: {conditions: [{type: Initialized, status: "True"}], containerStatuses: [{name: mover, ready: false, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "Everything is applied, except:\nOnly a cordoned broker could take a replica of t-0. Remove its cordoned.log.dirs setting, or add a broker."}}}]}}
@@ -2123,3 +2123,23 @@ partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,100\tIsr: 0,1,
 log: still copying t-0 after 5 minutes. A copy ends only if rebalance.throttle exceeds the write rate and the receiving broker can reach the leader.
 changes:
   Pod/kafka-provision-7d4f9c-x2x4k: {status: {containerStatuses: [{name: mover, ready: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}]}}
+---
+state: retention set by hand
+bundle: one-topic
+partitions: |
+  Topic: notes Configs: min.insync.replicas=1,min.cleanable.dirty.ratio=0.5,cleanup.policy=compact,delete,retention.ms=-1
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2
+---
+state: retention set by hand, which an older provisioner will remove
+bundle: one-topic-one-pass
+partitions: |
+  Topic: notes Configs: min.insync.replicas=1,min.cleanable.dirty.ratio=0.5,cleanup.policy=compact,delete,retention.ms=-1
+  Topic: notes Partition: 0 Leader: 0 Replicas: 0,1 Isr: 0,1
+  Topic: notes Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2
+---
+state: new cluster that the provisioner has not reached yet
+bundle: one-topic
+partitions: The cluster has no topics.
+provisioner: '{version: 1, time: "2026-12-20T18:44:50Z", items: [{kind: cluster, name: kafka, state: waiting, code: kafka-unreachable}]}'
+changes: {Deployment/kafka-provision: {status: {readyReplicas: 0}}}

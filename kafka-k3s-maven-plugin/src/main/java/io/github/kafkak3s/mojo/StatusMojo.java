@@ -8,9 +8,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Reports the health of the running cluster, including its pods, controller quorum, topics and
- * partition reassignments, and any drift from the committed manifests. If there are problems, the
- * root cause is listed first, with advice on how to fix it. The goal queries the cluster with
+ * Reports the health of the running cluster, including its pods, controller quorum, topics, users
+ * and partition reassignments, and any drift from the committed manifests. If there are problems,
+ * the root cause is listed first, with advice on how to fix it. The goal queries the cluster with
  * {@code kubectl}, makes no changes and never reads the contents of Secrets. It does not require a
  * Maven project.
  */
@@ -61,6 +61,20 @@ public final class StatusMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.failOn")
   private String failOn;
 
+  /**
+   * A file to write a JSON report to, for scripts and CI. It is also written if the goal fails
+   * because of the cluster's state. See docs/status.md.
+   */
+  @Parameter(property = "kafka-k3s.jsonReport")
+  private File jsonReport;
+
+  /**
+   * Prints the cluster's undeclared topics and users as kafka.yaml entries, instead of its health.
+   * Applying the entries changes no setting and no permission.
+   */
+  @Parameter(property = "kafka-k3s.adopt", defaultValue = "false")
+  private boolean adopt;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.status.skip", defaultValue = "false")
   private boolean skipStatus;
@@ -68,14 +82,16 @@ public final class StatusMojo extends AbstractGoalMojo {
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
     if (hasExplicitManifests()) {
-      runHere(module -> reportStatus(status));
+      runHere(module -> reportStatus(status, jsonReport));
       return;
     }
     // A path on the command line is relative to the project in which Maven was started.
     forSingleCluster(
         StatusMojo.class,
         goal -> goal.skipStatus,
-        goal -> goal.reportStatus(status == null ? goal.status : status));
+        goal -> goal.reportStatus(
+            status == null ? goal.status : status,
+            jsonReport == null ? goal.jsonReport : jsonReport));
   }
 
   private boolean hasExplicitManifests() {
@@ -84,7 +100,8 @@ public final class StatusMojo extends AbstractGoalMojo {
         || (status != null && StatusTask.hasSavedManifests(status));
   }
 
-  private void reportStatus(File savedOutput) throws TaskExecutionException, TaskFailureException {
+  private void reportStatus(File savedOutput, File reportFile)
+      throws TaskExecutionException, TaskFailureException {
     if (!isSkipped("status", "status", skipStatus)) {
       new StatusTask(
               module(),
@@ -94,7 +111,9 @@ public final class StatusMojo extends AbstractGoalMojo {
               context,
               savedOutput,
               wait,
-              failOn)
+              failOn,
+              reportFile,
+              adopt)
           .run();
     }
   }

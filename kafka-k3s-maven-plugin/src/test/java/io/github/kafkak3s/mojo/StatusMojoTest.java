@@ -2,6 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.Mockito.when;
 
 import java.nio.file.Files;
@@ -66,8 +67,9 @@ class StatusMojoTest {
 
   @Test
   @InjectMojo(goal = "status", pom = "pom.xml")
-  @MojoParameter(name = "failOn", value = "error")
-  void failsWithoutManifestsWhenFailOnIsSet(StatusMojo status) throws Exception {
-    assertEquals("No Kafka manifests were found in .", runAndGetFailureMessage(status));
+  void failsWithoutManifests(StatusMojo status) throws Exception {
+    String message = runAndGetFailureMessage(status);
+    assertTrue(message.startsWith("No Kafka manifests were found in \".\""), message);
+    assertTrue(message.contains("-Dkafka-k3s.outputDirectory"), message);
   }
 }

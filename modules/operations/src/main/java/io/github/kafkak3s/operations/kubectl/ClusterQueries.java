@@ -82,4 +82,7 @@ public interface ClusterQueries {
    * the results.
    */
   Optional<Instant> queryTime();
+
+  /** Returns the JSON report of the provisioner's last pass. */
+  QueryResult provisionerReport(String pod);
 }

@@ -248,6 +248,12 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult provisionerReport(String pod) {
+    return runKubectl(
+        List.of("exec", pod, "-c", "provision", "--", "cat", "/tmp/provision/report.json"));
+  }
+
+  @Override
   public QueryResult cronJobs() {
     return runGetCommand("cronjobs");
   }

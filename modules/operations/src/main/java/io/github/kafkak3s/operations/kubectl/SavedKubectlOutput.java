@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
  * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
  * {@code options.txt}, {@code brokers.txt}, {@code log-dirs.txt}, {@code secrets.txt},
- * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
- * {@code <pod>.restore.report}, {@code cpu/<pod>.txt} and
- * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
+ * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json},
+ * {@code provisioner-report.json}, {@code <pod>.backup.report}, {@code <pod>.restore.report},
+ * {@code cpu/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}. Only
+ * {@code objects.json} is required.
  */
 public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   public static final String COMMITTED_DIRECTORY = "committed";
@@ -114,6 +115,11 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return readSavedFile("cpu/" + pod + ".txt");
+  }
+
+  @Override
+  public QueryResult provisionerReport(String pod) {
+    return readSavedFile("provisioner-report.json");
   }
 
   @Override

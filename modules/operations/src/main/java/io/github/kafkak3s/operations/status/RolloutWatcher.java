@@ -4,6 +4,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.status.collect.ClusterCollector;
 import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
 import io.github.kafkak3s.operations.status.collect.KafkaTools;
 import io.github.kafkak3s.operations.status.collect.KubectlOutput;
@@ -13,6 +14,7 @@ import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Waits for the rollout of the committed manifests, and for the partition moves that follow. */
@@ -57,6 +60,7 @@ public final class RolloutWatcher {
   private final CommittedManifests committed;
   private final Supplier<QueryResult> objects;
   private final Supplier<KafkaState> kafka;
+  private final Function<LiveObjects, Optional<ProvisionerReport>> report;
   private final Consumer<String> progress;
   private final Clock clock;
 
@@ -64,11 +68,13 @@ public final class RolloutWatcher {
       CommittedManifests committed,
       Supplier<QueryResult> objects,
       Supplier<KafkaState> kafka,
+      Function<LiveObjects, Optional<ProvisionerReport>> report,
       Consumer<String> progress,
       Clock clock) {
     this.committed = committed;
     this.objects = objects;
     this.kafka = kafka;
+    this.report = report;
     this.progress = progress;
     this.clock = clock;
   }
@@ -80,6 +86,7 @@ public final class RolloutWatcher {
         committed,
         queries::namespaceObjects,
         new KafkaTools(committed, queries)::queryKafkaState,
+        live -> ClusterCollector.queryProvisionerReport(committed, queries, live),
         progress,
         SYSTEM);
   }
@@ -150,7 +157,7 @@ public final class RolloutWatcher {
     }
     if (missing.isEmpty()) {
       committed.provisioners().stream()
-          .filter(each -> !live.isProvisionerDone(each))
+          .filter(each -> !live.isProvisionerDone(each) && !hasOnlyMovesLeft(live))
           .map(K8sObject::displayName)
           .forEach(missing::add);
     }
@@ -198,5 +205,16 @@ public final class RolloutWatcher {
         && (pods.size() < replicas || !LiveObjects.isLatestGenerationObserved(liveWorkload))) {
       missing.add(liveWorkload.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
     }
+  }
+
+  /**
+   * Returns whether the provisioner is unready only because of partition moves, which may be stuck.
+   */
+  private boolean hasOnlyMovesLeft(LiveObjects live) {
+    return report
+        .apply(live)
+        .filter(each -> !each.isStaleAt(clock.now()) && !each.items().isEmpty())
+        .filter(each -> each.items().stream().allMatch(ProvisionerReport.Item::isMove))
+        .isPresent();
   }
 }

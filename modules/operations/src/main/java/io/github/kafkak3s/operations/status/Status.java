@@ -12,9 +12,13 @@ import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
+import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+import io.github.kafkak3s.operations.status.report.AdoptionEntries;
 import io.github.kafkak3s.operations.status.report.ConsoleReport;
+import io.github.kafkak3s.operations.status.report.JsonReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,10 +28,11 @@ import java.util.function.Consumer;
 /**
  * The health of a cluster.
  *
- * @param problems the problems, causes first; empty for a healthy cluster
- * @param summary the message for a cluster without problems
+ * @param problems the problems, causes first
+ * @param summary the message for a healthy cluster
  */
-public record Status(List<Problem> problems, String summary) {
+public record Status(
+    List<Problem> problems, String summary, JsonReport json, AdoptionEntries adoption) {
   /**
    * The maximum time to wait for Kafka's response before printing the first line, which reports
    * whether clients can write.
@@ -64,11 +69,25 @@ public record Status(List<Problem> problems, String summary) {
       lines.accept("  " + WriteAvailability.of(context).text());
     }
     PendingMoves moves = new PendingMoves(committed, context.kafka());
-    console.clusterLines(moves, differences).forEach(lines);
+    Provisioning provisioning = Provisioning.of(context, moves.declaredState(), differences);
+    console.clusterLines(moves, differences, provisioning).forEach(lines);
     BackupStatus backups = new BackupStatus(context);
     backups.summaryLines().forEach(lines);
-    List<Problem> problems = new Diagnosis(context, differences, moves, backups).findProblems();
+    List<Problem> problems =
+        new Diagnosis(context, differences, moves, provisioning, backups).findProblems();
     console.missingLogs().ifPresent(lines);
-    return new Status(problems, console.summary());
+    return new Status(
+        problems,
+        console.summary(provisioning),
+        new JsonReport(context, differences, provisioning),
+        new AdoptionEntries(provisioning));
+  }
+
+  /**
+   * Returns whether there are no problems other than notices, such as the names of undeclared
+   * topics.
+   */
+  public boolean isHealthy() {
+    return problems.stream().allMatch(each -> each.hasTrait(Trait.NOTICE));
   }
 }

@@ -290,6 +290,42 @@ class BackupsTest {
     assertFalse(output.contains("none yet"), output);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "recover, secret not found, secret not found",
+    "backup, Back-off pulling image, Back-off pulling image",
+    "prune, secret not found, secret not found",
+    "recover, '', pod run has been Pending since"
+  })
+  void reportsJobThatCannotStartWithTheCommandThatDeletesIt(
+      String command, String message, String evidence) throws Exception {
+    CommittedManifests committed = compileWithBackup(", whenLost: restore");
+    String pod = jobPod(committed, command, "waiting: {message: '" + message + "'}")
+        .replace("status: {", "status: {phase: Pending, ")
+        .replace("labels:", "creationTimestamp: '2026-12-20T18:00:00Z', labels:");
+    String output = statusOutput(committed, pod);
+    assertContains(command + " cannot start", output);
+    assertContains("seen: " + evidence, output);
+    assertContains("kubectl -n kafka delete job manual\n", output);
+  }
+
+  @Test
+  void namesTheEnvironmentOfAPredecessorThatIsNotRestoredAutomatically() throws Exception {
+    CommittedManifests committed = compileWithBackup(", whenLost: restore");
+    String output = statusOutput(
+        committed,
+        finishedPod(committed, "check", 0, PREDECESSOR + "\\npredecessorTag=kafka/kafka/prod"));
+    assertContains("restore: {before: 2026-12-20T17:00:04Z, from: kafka/kafka/prod}", output);
+    assertFalse(output.contains("This cluster is empty"), output);
+  }
+
+  @Test
+  void doesNotAwaitRestoreThatTheLostClusterHadCompleted() throws Exception {
+    String output = statusOutput(
+        "reports: {kafka-0.restore.report: \"restoreId=automatic\\ncompletedRestores=1a ebb577a9b54c\"}");
+    assertFalse(output.contains("The restore has not started"), output);
+  }
+
   private static String restoreReport(String fields) {
     return "reports: {kafka-0.restore.report: \"%s\\n%s\"}"
         .formatted(SUCCESSFUL_RESTORE_REPORT, fields);
@@ -319,7 +355,7 @@ class BackupsTest {
         """.formatted(
             command.equals("check") ? job : "manual",
             command,
-            command.equals("backup") ? "kafka-0" : "",
+            command.matches("backup|recover") ? "kafka-0" : "",
             state);
   }
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RolloutWatcherTest {
@@ -63,6 +64,7 @@ class RolloutWatcherTest {
             () -> new KafkaTools(
                     committed, new SimulatedKubernetes(committed, YamlNodes.parse(state[0])))
                 .queryKafkaState(),
+            live -> Optional.empty(),
             lines::add,
             clock)
         .awaitCompletion(timeout);

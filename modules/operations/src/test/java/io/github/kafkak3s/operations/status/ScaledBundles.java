@@ -6,6 +6,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,15 +77,39 @@ final class ScaledBundles {
       "controller-draining",
       new Source(THREE_BROKERS_YAML, "drain 2"));
 
+  /**
+   * A name suffix for a bundle whose provisioner applies each commit once, as in earlier releases.
+   */
+  private static final String ONE_PASS = "-one-pass";
+
   private ScaledBundles() {}
 
   static boolean hasBundle(String name) {
-    return SOURCES.containsKey(name);
+    return SOURCES.containsKey(name.replace(ONE_PASS, ""));
   }
 
   /** Compiles a bundle and returns the directory that contains its manifests. */
   static Path compileToDirectory(String name) throws IOException {
-    Source source = SOURCES.get(name);
+    Path deploy = compileToDirectory(name, SOURCES.get(name.replace(ONE_PASS, "")));
+    if (name.endsWith(ONE_PASS)) {
+      Path provisioner = deploy.resolve("kafka-provision-deployment.yaml");
+      Files.writeString(
+          provisioner, Files.readString(provisioner).replace("--watch=/tmp/provision", "--move"));
+    }
+    return deploy;
+  }
+
+  /**
+   * Compiles a cluster of three Kafka nodes with further fields of {@code spec}, which must be
+   * indented.
+   */
+  static CommittedManifests compileWith(String fields) throws IOException {
+    Path deploy =
+        compileToDirectory("custom", new Source(KAFKA_YAML.formatted("\n" + fields, ""), ""));
+    return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
+  }
+
+  private static Path compileToDirectory(String name, Source source) throws IOException {
     Path project =
         Files.createDirectories(Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name));
     Path file = Files.writeString(project.resolve("kafka.yaml"), source.kafkaYaml());

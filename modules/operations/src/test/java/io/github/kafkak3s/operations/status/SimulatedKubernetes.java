@@ -39,6 +39,8 @@ import java.util.stream.Collectors;
  *   <li>{@code changes}: merge patches, keyed by object; null deletes the object. To replace a
  *       single value, append a space and its path to the key
  *   <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
+ *   <li>{@code provisioner}: the report of the provisioner
+ *   <li>{@code inspect}: the sections of the inspect program, instead of the output of the tools
  *   <li>{@code cpu}: the Linux CPU statistics of all pods
  *   <li>{@code reports}: the reports of backups and restores, keyed like
  *       {@code kafka-0.backup.report}
@@ -404,6 +406,13 @@ final class SimulatedKubernetes implements ClusterQueries {
               "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
           : QueryResult.failure(stateText("exec"));
     }
+    if (stateValue("inspect") instanceof YamlMap sections) {
+      return new QueryResult(
+          sections.entries().stream()
+              .map(SimulatedKubernetes::inspectLine)
+              .collect(Collectors.joining()),
+          "");
+    }
     return isUnreachable(pod.pod())
         ? QueryResult.failure(
             "Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
@@ -415,6 +424,11 @@ final class SimulatedKubernetes implements ClusterQueries {
                     "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\n")
                 + toolOutput("options", ""),
             "");
+  }
+
+  private static String inspectLine(YamlMap.Entry section) {
+    String data = JsonWriter.write(YamlTrees.toSortedTree(section.value())).replace("\n", "");
+    return "{\"section\":\"%s\",\"data\":%s}\n".formatted(section.name(), data);
   }
 
   private boolean isUnreachable(String pod) {
@@ -447,6 +461,15 @@ final class SimulatedKubernetes implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return new QueryResult(stateText("cpu"), "");
+  }
+
+  @Override
+  public QueryResult provisionerReport(String pod) {
+    return new QueryResult(
+        toolOutput(
+            "provisioner",
+            "{version: 1, items: [], time: '%s'}".formatted(queryTime().orElseThrow())),
+        "");
   }
 
   @Override
@@ -517,8 +540,12 @@ final class SimulatedKubernetes implements ClusterQueries {
     return Optional.of(Instant.parse(isPast ? "2026-12-20T19:15:00Z" : "2026-12-20T18:45:00Z"));
   }
 
+  Status status() throws ClusterUnreachableException {
+    return Status.queryAndDiagnose(committed, this, line -> {});
+  }
+
   List<Problem> problems() throws ClusterUnreachableException {
-    return Status.queryAndDiagnose(committed, this, line -> {}).problems();
+    return status().problems();
   }
 
   /** Returns the {@code status} messages for this cluster. */
@@ -537,7 +564,6 @@ final class SimulatedKubernetes implements ClusterQueries {
       text.append(String.join("\n", problem.formatLines())).append('\n');
       text.append(problem.rule().isEmpty() ? "" : "  rule: " + problem.rule() + "\n");
     }
-    return text.append(status.problems().isEmpty() ? status.summary() + "\n" : "")
-        .toString();
+    return text.append(status.isHealthy() ? status.summary() + "\n" : "").toString();
   }
 }

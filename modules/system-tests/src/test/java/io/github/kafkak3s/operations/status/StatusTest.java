@@ -12,13 +12,21 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
+import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
+import io.github.kafkak3s.operations.kubectl.ToolPod;
+import io.github.kafkak3s.operations.status.collect.KafkaTools;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.DeclaredState;
+import io.github.kafkak3s.operations.status.model.KafkaState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -102,16 +110,9 @@ class StatusTest {
     try (GeneratedCluster cluster = GeneratedCluster.of(SampleBundles.RELEASE, KAFKA_YAML)) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
-      writeScript("kubectl", FAKE_KUBECTL_SCRIPT);
-      createFakeImage(cluster.machine());
-      Files.writeString(directory.resolve("objects.json"), PODS);
-      Path deploy = directory.resolve("deploy");
-      CaseFiles.replaceContents(deploy, cluster.bundle().files());
-      CommittedManifests committed =
-          CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
-      Kubectl kubectl = new Kubectl(directory.resolve("kubectl").toString(), "", "kafka");
+      installFakeKubectl(cluster);
       List<String> lines = new ArrayList<>();
-      Status.queryAndDiagnose(committed, kubectl, lines::add);
+      Status.queryAndDiagnose(committedManifests(cluster), fakeKubectl(), lines::add);
       String text = String.join("\n", lines);
       assertTrue(text.contains("clients can write"), text);
       assertTrue(text.contains("quorum: leader kafka-0, 1 voter"), text);
@@ -121,6 +122,75 @@ class StatusTest {
       String program = started.get(0).replaceFirst(".* ", "");
       assertFalse(Files.exists(Path.of(program)), program);
     }
+  }
+
+  @Test
+  void adoptedTopicsAndUsersChangeNothing() throws Exception {
+    String secured = KAFKA_YAML.replace(
+        "topics: {orders: {partitions: 3}}",
+        "tls: {secret: kafka-tls}\n  authentication: scram-sha-512");
+    String declarations = """
+      topics:
+        ledger: {partitions: 2, config: {retention.ms: 86400000, cleanup.policy: "compact,delete"}}
+        orders: {config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: "0.10"}}
+      users:
+        admin: {superUser: true}
+        shop:
+          reads: [orders, "led*"]
+          streams: totals
+          quotas: {producer_byte_rate: 10485760}
+          acls: [{type: deny, operations: [read], resource: topic, name: ledger, host: 10.0.0.1}]
+      """.indent(2);
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(SampleBundles.RELEASE, secured + declarations)) {
+      cluster.formatAndStartAll();
+      cluster.runProvisioner();
+      installFakeKubectl(cluster);
+      KafkaState before = inspect(cluster);
+      assertEquals(
+          DeclaredState.of(committedManifests(cluster)).users().byPrincipal(),
+          before.users().orElseThrow());
+
+      cluster.switchKafkaYaml(secured);
+      Status status = Status.queryAndDiagnose(
+          committedManifests(cluster), new SavedKubectlOutput(directory), line -> {});
+      cluster.switchKafkaYaml(secured + status.adoption().write().orElseThrow());
+      cluster.runProvisioner();
+
+      DeclaredState adopted = DeclaredState.of(committedManifests(cluster));
+      assertEquals(Set.of("ledger", "orders"), adopted.topics().keySet());
+      assertEquals(before.users().orElseThrow(), adopted.users().byPrincipal());
+      KafkaState after = inspect(cluster);
+      assertEquals(before.topics(), after.topics());
+      assertEquals(before.users(), after.users());
+    }
+  }
+
+  /** Runs the inspect program with the broker's certificate, and saves its output. */
+  private KafkaState inspect(GeneratedCluster cluster) throws IOException {
+    ToolPod pod = ToolPod.of(committedManifests(cluster).brokers().get(0)).orElseThrow();
+    String options =
+        pod.options().replace("/etc/kafka-", cluster.machine().directory() + "/etc/kafka-");
+    QueryResult result =
+        fakeKubectl().queryKafkaState(new ToolPod(pod.pod(), pod.container(), pod.tool(), options));
+    Files.writeString(directory.resolve("quorum.txt"), result.text());
+    return KafkaTools.parse(result, Map.of());
+  }
+
+  private void installFakeKubectl(GeneratedCluster cluster) throws IOException {
+    writeScript("kubectl", FAKE_KUBECTL_SCRIPT);
+    createFakeImage(cluster.machine());
+    Files.writeString(directory.resolve("objects.json"), PODS);
+  }
+
+  private Kubectl fakeKubectl() {
+    return new Kubectl(directory.resolve("kubectl").toString(), "", "kafka");
+  }
+
+  private CommittedManifests committedManifests(GeneratedCluster cluster) throws IOException {
+    Path deploy = directory.resolve("deploy");
+    CaseFiles.replaceContents(deploy, cluster.bundle().files());
+    return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }
 
   /** When kubectl exits, the program in the pod loses its stdin and must exit too. */

@@ -17,6 +17,10 @@ public record Advice(StatusContext context) {
       "no action is needed. To wait until the rollout is done, run the status goal with"
           + " -Dkafka-k3s.wait=600";
 
+  public static final String ADOPT =
+      "to print all undeclared topics and users as kafka.yaml entries, run the status goal"
+          + " with -Dkafka-k3s.adopt";
+
   public static final String RENEWAL_ADVICE =
       "renew the certificate (docs/security.md, \"Renewal\")";
 

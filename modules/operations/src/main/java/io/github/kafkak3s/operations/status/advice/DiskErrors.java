@@ -52,7 +52,7 @@ final class DiskErrors {
           READ_ONLY,
           error -> error.dataPaths().findPathOnRootFileSystem().isPresent(),
           (error, match) -> Problem.error("The container cannot write "
-                  + error.dataPaths().findPathOnRootFileSystem().orElseThrow()
+                  + error.unwritablePath()
                   + ", because its root file system is read-only")
               .withHelp(error
                   .advice()
@@ -60,7 +60,7 @@ final class DiskErrors {
                       "mount an emptyDir at that directory with a spec.patches entry",
                       "mount an emptyDir at that directory"))
               .withRule("KK4012")
-              .withQuotedValues(error.dataPaths().findPathOnRootFileSystem().orElseThrow())
+              .withQuotedValues(error.unwritablePath())
               .withTraits(Trait.EDITS_MANIFESTS)),
       KnownError.of(
           READ_ONLY,
@@ -68,10 +68,8 @@ final class DiskErrors {
                   "The container cannot write a file, because a file system is read-only")
               .withHelp(
                   "find the path in the log: "
-                      + error
-                          .advice()
-                          .kubectl(
-                              "logs --previous " + error.pod().name() + " -c " + error.container()),
+                      + error.kubectl(
+                          "logs --previous " + error.pod().name() + " -c " + error.container()),
                   "if the path is on the data volume, check the storage for I/O errors. Keep"
                       + " the PVC, and do not mount anything over it",
                   "otherwise, configure the program to write to a directory that is already"

@@ -47,6 +47,14 @@ public record ErrorContext(
     return new Advice(context);
   }
 
+  public String kubectl(String arguments) {
+    return context.kubectlCommand(arguments);
+  }
+
+  String unwritablePath() {
+    return dataPaths().findPathOnRootFileSystem().orElseThrow();
+  }
+
   public String nodeName() {
     return context.nodeOf(pod).orElse("<node>");
   }

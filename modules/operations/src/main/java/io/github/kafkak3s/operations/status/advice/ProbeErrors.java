@@ -16,7 +16,7 @@ public final class ProbeErrors {
                   "do not stop another broker until this broker is in sync again",
                   "check the broker's disk, its CPU and its connection to the other brokers."
                       + " Also read its log: "
-                      + error.advice().kubectl("logs " + error.pod().name()))
+                      + error.kubectl("logs " + error.pod().name()))
               .withQuotedValues(match.group(1), match.group(2))),
       KnownError.of(
           ReleasedMessage.FENCED,
@@ -24,7 +24,7 @@ public final class ProbeErrors {
                   + " is running, but the controller has fenced it, so it leads no partitions")
               .withHelp(
                   "check the pod's CPU and its connection to the controllers. Also read its log: "
-                      + error.advice().kubectl("logs " + error.pod().name()))
+                      + error.kubectl("logs " + error.pod().name()))
               .withQuotedValues(match.group(1))),
       KnownError.of(
           ReleasedMessage.BEHIND_METADATA_LOG,
@@ -33,7 +33,7 @@ public final class ProbeErrors {
               .withHelp(
                   "do not stop another controller until this pod is ready",
                   "check the pod's CPU and its connection to the controllers. Also read its log: "
-                      + error.advice().kubectl("logs " + error.pod().name()))
+                      + error.kubectl("logs " + error.pod().name()))
               .withQuotedValues(match.group(1))),
       KnownError.of(
           ReleasedMessage.CONTROLLER_UNREACHABLE,

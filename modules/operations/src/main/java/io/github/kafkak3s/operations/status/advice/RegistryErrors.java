@@ -16,10 +16,8 @@ public final class RegistryErrors {
           (error, match) -> Problem.error(
                   "The imagePullSecret for image " + error.image() + " does not exist")
               .withHelp("create the Secret: "
-                  + error
-                      .advice()
-                      .kubectl("create secret docker-registry " + match.group(1)
-                          + " --docker-server=… --docker-username=… --docker-password=…"))
+                  + error.kubectl("create secret docker-registry " + match.group(1)
+                      + " --docker-server=… --docker-username=… --docker-password=…"))
               .withRule("KK1002")
               .withQuotedValues(error.image())),
       KnownError.of(

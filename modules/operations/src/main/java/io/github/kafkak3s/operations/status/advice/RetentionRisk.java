@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.advice;
 
+import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,11 +19,16 @@ public final class RetentionRisk {
    */
   public static String warning(Stream<String> settings) {
     List<String> names =
-        settings.filter(DELETING_SETTING.asMatchPredicate()).distinct().toList();
+        settings.filter(RetentionRisk::canDeleteRecords).distinct().toList();
     return names.isEmpty()
         ? ""
         : "changing " + NameLists.joinNames(names)
             + " can make Kafka delete records at once. First check that the committed value"
             + " keeps all the records that you need";
+  }
+
+  public static boolean canDeleteRecords(String setting) {
+    return TopicRetention.PROPERTIES.contains(setting)
+        || DELETING_SETTING.matcher(setting).matches();
   }
 }

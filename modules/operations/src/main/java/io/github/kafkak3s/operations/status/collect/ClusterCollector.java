@@ -10,11 +10,15 @@ import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.KubernetesNodes;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -66,7 +70,8 @@ public final class ClusterCollector {
             logs,
             tools,
             startCertificateQuery(committed, queries, live)
-                .thenApply(answer -> MountedCertificates.parse(answer.text()))),
+                .thenApply(answer -> MountedCertificates.parse(answer.text())),
+            Background.run(() -> queryProvisionerReport(committed, queries, live))),
         queries.queryTime().orElseGet(() -> newestTimestamp(live, others)),
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())
@@ -101,5 +106,21 @@ public final class ClusterCollector {
                 .flatMap(text -> Timestamps.parse(text).stream())))
         .max(Comparator.naturalOrder())
         .orElse(Instant.EPOCH);
+  }
+
+  /**
+   * Reads the report of the provisioner. While it has several pods, it is being replaced, and no
+   * report counts.
+   */
+  public static Optional<ProvisionerReport> queryProvisionerReport(
+      CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
+    List<PodState> pods = committed.provisioners().stream()
+        .flatMap(each -> live.podsOf(each).stream())
+        .filter(pod -> !pod.isTerminating() && !pod.phase().matches("Failed|Succeeded"))
+        .toList();
+    if (!committed.hasContinuousProvisioner() || pods.size() != 1) {
+      return Optional.empty();
+    }
+    return ProvisionerReport.parse(queries.provisionerReport(pods.get(0).name()).text());
   }
 }

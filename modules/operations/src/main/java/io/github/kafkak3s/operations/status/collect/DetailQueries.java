@@ -14,6 +14,7 @@ import io.github.kafkak3s.operations.status.model.Listing;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,8 @@ record DetailQueries(
     ClusterQueries queries,
     ContainerLogCache logs,
     CompletableFuture<KafkaState> kafka,
-    CompletableFuture<MountedCertificates> certificates)
+    CompletableFuture<MountedCertificates> certificates,
+    CompletableFuture<Optional<ProvisionerReport>> provisionerReport)
     implements ClusterDetails {
   @Override
   public MountedCertificates certificateFiles() {

@@ -34,7 +34,8 @@ enum Check {
   /** A restore, or a cluster that waits for one, explains why topics are missing. */
   RESTORE(ExplainedBy.NOTHING),
   PROVISIONER(ExplainedBy.ANY_AS_SEVERE),
-  TOPICS(ExplainedBy.NOTHING),
+  PROVISIONER_PASSES(ExplainedBy.ANY_AS_SEVERE),
+  TOPICS_AND_USERS(ExplainedBy.NOTHING),
   PROVISIONING_PROGRESS(ExplainedBy.ANY_AS_SEVERE),
   LOST_RECORDS(ExplainedBy.NOTHING),
   BACKUPS(ExplainedBy.NOTHING),
@@ -48,7 +49,11 @@ enum Check {
   SLOW_RESPONSE(ExplainedBy.ANY_AS_SEVERE),
   OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
   WAITING_UPDATE(ExplainedBy.NOTHING),
-  CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE);
+  UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
+  EXCESS_ACCESS(ExplainedBy.NOTHING),
+  CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE),
+  UNDECLARED_TOPICS(ExplainedBy.NOTHING),
+  UNDECLARED_USERS(ExplainedBy.NOTHING);
 
   private enum ExplainedBy {
     NOTHING,

@@ -22,10 +22,12 @@ import io.github.kafkak3s.operations.status.diagnosis.topics.MoveProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionMessages;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.TopicProblems;
-import io.github.kafkak3s.operations.status.model.FieldDifference;
+import io.github.kafkak3s.operations.status.diagnosis.topics.UnappliedChanges;
+import io.github.kafkak3s.operations.status.diagnosis.topics.UserProblems;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
@@ -44,6 +46,7 @@ public final class Diagnosis {
   private final StatusContext context;
   private final ManifestDrift differences;
   private final PendingMoves moves;
+  private final Provisioning provisioning;
   private final BackupStatus backups;
   private final MoveProblems moveProblems;
   private final KafkaProblems kafkaProblems;
@@ -51,12 +54,17 @@ public final class Diagnosis {
   private final CheckResults results = new CheckResults();
 
   public Diagnosis(
-      StatusContext context, ManifestDrift differences, PendingMoves moves, BackupStatus backups) {
+      StatusContext context,
+      ManifestDrift differences,
+      PendingMoves moves,
+      Provisioning provisioning,
+      BackupStatus backups) {
     this.context = context;
     this.differences = differences;
     this.moves = moves;
+    this.provisioning = provisioning;
     this.backups = backups;
-    moveProblems = new MoveProblems(context, context.kafka(), moves);
+    moveProblems = new MoveProblems(context, context.kafka(), moves, provisioning);
     kafkaProblems = new KafkaProblems(
         context, context.kafka(), differences, context.controllers(), moveProblems);
     cpuShortage = new BusyNodeProblems(context, context.kafka()).findProblems();
@@ -73,7 +81,8 @@ public final class Diagnosis {
     checkPods();
     checkRollout();
     checkKafka();
-    checkTopics();
+    checkProvisioner();
+    checkTopicsAndUsers();
     checkClients();
     checkBackups();
     return withOutageError(withDataLossWarnings(results.causesFirst()));
@@ -147,24 +156,33 @@ public final class Diagnosis {
     results.put(Check.SLOW_RESPONSE, kafkaProblems.diagnoseSlowResponse());
   }
 
-  private void checkTopics() {
-    TopicProblems topics = new TopicProblems(context, context.kafka().topics(), moves, backups);
-    results.put(Check.LOST_RECORDS, topics.diagnoseLostRecords());
+  private void checkProvisioner() {
     if (!backups.holdsProvisioner()) {
       results.put(Check.PROVISIONER, new ProvisionProblems(context).findProblems());
     }
+    UnappliedChanges unapplied = new UnappliedChanges(context, provisioning, backups);
+    results.put(Check.PROVISIONER_PASSES, unapplied.diagnoseProvisioner());
+    results.put(Check.UNAPPLIED_CHANGES, unapplied.findProblems());
+  }
+
+  private void checkTopicsAndUsers() {
+    TopicProblems topics = new TopicProblems(context, provisioning, moves, backups);
+    UserProblems users = new UserProblems(provisioning);
+    results.put(Check.LOST_RECORDS, topics.diagnoseLostRecords());
+    results.put(Check.EXCESS_ACCESS, users.diagnoseExcessAccess());
+    results.put(Check.UNDECLARED_TOPICS, topics.diagnoseUndeclaredTopics());
+    results.put(Check.UNDECLARED_USERS, users.diagnoseUndeclaredUsers());
     List<Problem> problems = new ArrayList<>(moveProblems.findBlockingProblems());
-    List<Problem> drift = topics.diagnoseDeclaredTopics();
-    // Differences are expected until the provisioner has applied the committed topics.
-    if (context.hasAppliedDesiredState()
-        && differences.all().stream().noneMatch(this::concernsProvisioner)) {
+    List<Problem> drift = new ArrayList<>(topics.diagnoseDeclaredTopics());
+    drift.addAll(users.diagnoseDeclaredUsers());
+    if (provisioning.hasProcessedCommit()) {
       problems.addAll(drift);
       problems.sort(Comparator.comparing(Problem::severity));
       results.put(Check.PROVISIONING_PROGRESS, moveProblems.diagnoseMoveProgress());
     } else if (!backups.holdsProvisioner() && (moves.isPending() || !drift.isEmpty())) {
       results.put(Check.PROVISIONING_PROGRESS, List.of(ProvisionMessages.notYetProvisioned()));
     }
-    results.put(Check.TOPICS, problems);
+    results.put(Check.TOPICS_AND_USERS, problems);
   }
 
   private void checkClients() {
@@ -221,11 +239,19 @@ public final class Diagnosis {
    */
   private List<Problem> diagnoseOtherDeployments() {
     List<Workload> deployments = context.committed().nonKafkaDeployments().stream()
-        .filter(each -> !backups.holdsProvisioner()
+        .filter(each -> provisioning.isContinuous()
+            || !backups.holdsProvisioner()
             || !context.committed().provisioners().contains(each.object()))
         .toList();
-    Stream<PodState> pods =
-        deployments.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
+    // A provisioner that keeps running is unready while a change is unapplied, and reports the
+    // reason.
+    List<PodState> reporting = context
+        .provisionerPods()
+        .filter(pod -> provisioning.isContinuous() && !pod.isReady() && pod.isRunningNormally())
+        .toList();
+    Stream<PodState> pods = deployments.stream()
+        .flatMap(each -> context.live().podsOf(each.object()).stream())
+        .filter(pod -> !reporting.contains(pod));
     return Stream.concat(diagnoseMissingPods(deployments).stream(), pods.flatMap(this::diagnosePod))
         .map(each -> each.isError() ? each.withSeverity(Severity.WARNING) : each)
         .toList();
@@ -256,15 +282,6 @@ public final class Diagnosis {
     all.sort(Comparator.comparing(each -> Collections.disjoint(each.pods(), down)));
     all.add(ClusterMessages.outage(writes.text()));
     return all;
-  }
-
-  /**
-   * Returns whether a difference is in the provisioner's Deployment or Job. That object contains a
-   * hash of the declared state, so it changes whenever the declared state changes.
-   */
-  private boolean concernsProvisioner(FieldDifference difference) {
-    return context.committed().provisioners().stream()
-        .anyMatch(each -> each.hasKind(difference.kind()) && each.name().equals(difference.name()));
   }
 
   private List<Problem> diagnoseMissingPods(List<Workload> workloads) {

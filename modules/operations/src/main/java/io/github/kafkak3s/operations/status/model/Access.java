@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,7 +37,7 @@ public record Access(Set<String> mechanisms, Set<Acl> acls, Map<String, Double> 
   }
 
   /** Returns whether the principal has a password, or an ACL that allows an operation. */
-  boolean grantsAnything() {
+  public boolean grantsAnything() {
     return !mechanisms.isEmpty() || acls.stream().anyMatch(acl -> !acl.isDenied());
   }
 
@@ -47,5 +48,9 @@ public record Access(Set<String> mechanisms, Set<Acl> acls, Map<String, Double> 
     } catch (NumberFormatException e) {
       return Double.NaN;
     }
+  }
+
+  public List<Acl> aclsNotIn(Access other) {
+    return acls.stream().filter(acl -> !other.acls.contains(acl)).toList();
   }
 }

@@ -5,10 +5,14 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.model.ContainerState.Termination;
+import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -29,6 +33,8 @@ public record BackupJob(
     List<PodState> pods,
     CompletableFuture<BackupReport> reportQuery) {
   public static final String LABEL = "kafka-k3s/backup";
+
+  private static final int NORMAL_START_MINUTES = 10;
 
   /** Finds the jobs in the committed manifests, and starts fetching their reports. */
   public static List<BackupJob> findAll(StatusContext context) {
@@ -111,22 +117,6 @@ public record BackupJob(
     return reportQuery.join();
   }
 
-  /** Returns why a pod of this job cannot start, such as a missing Secret or image. */
-  public List<String> podStartErrors(LiveObjects live) {
-    Stream<String> ofPods = pods.stream()
-        .filter(pod -> pod.phase().equals("Pending"))
-        .flatMap(pod -> Stream.concat(
-            pod.containers().stream().map(ContainerState::waitingMessage),
-            live.findLatestEvent(pod.object(), "FailedScheduling", "FailedMount").stream()
-                .map(Event::message)));
-    Stream<String> ofJobs = live.ofKind("Job").stream()
-        .filter(job -> job.name().equals(name()) || job.name().startsWith(name() + "-"))
-        .filter(job -> live.podsOf(job).isEmpty() && !PodState.isConditionTrue(job, "Complete"))
-        .flatMap(job -> live.findLatestEvent(job, "FailedCreate").stream())
-        .map(Event::message);
-    return Stream.concat(ofPods, ofJobs).filter(message -> !message.isBlank()).toList();
-  }
-
   /** Returns the command that starts a run of this CronJob now. */
   public String startCommand(StatusContext context) {
     // Finished Jobs without a volume are kept, so the name must differ from earlier manual runs.
@@ -139,5 +129,63 @@ public record BackupJob(
   public String rerunCommand(StatusContext context) {
     String delete = context.kubectlCommand("delete job --ignore-not-found " + name());
     return context.gitOpsOwner().isPresent() ? delete : delete + "; " + context.applyCommand();
+  }
+
+  /** Returns why a pod of this job cannot start, such as a missing Secret or image. */
+  public List<String> podStartErrors(StatusContext context) {
+    return startErrorsByJob(context).values().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Returns the help for runs of a CronJob that cannot start, or an empty string. A Job keeps its
+   * pod template, so a commit does not repair it.
+   */
+  public String stuckRunAdvice(StatusContext context) {
+    Set<String> jobs = startErrorsByJob(context).keySet();
+    if (jobs.isEmpty()) {
+      return "";
+    }
+    return "a Job that cannot start keeps its old settings, and blocks later runs. If you fix"
+        + " the cause with a commit, also run "
+        + context.kubectlCommand("delete job " + String.join(" ", jobs));
+  }
+
+  private Map<String, List<String>> startErrorsByJob(StatusContext context) {
+    Map<String, List<String>> errors = new TreeMap<>();
+    for (PodState pod : pods) {
+      if (pod.phase().equals("Pending") && !pod.isTerminating()) {
+        errors.put(
+            pod.object().node().textAt("metadata", "ownerReferences", "0", "name"),
+            startErrorsOf(pod, context));
+      }
+    }
+    LiveObjects live = context.live();
+    live.ofKind("Job").stream()
+        .filter(job -> job.name().equals(name()) || job.name().startsWith(name() + "-"))
+        .filter(job -> live.podsOf(job).isEmpty() && !PodState.isConditionTrue(job, "Complete"))
+        .forEach(job -> live.findLatestEvent(job, "FailedCreate")
+            .ifPresent(event -> errors.put(job.name(), List.of(event.message()))));
+    errors.values().removeIf(List::isEmpty);
+    return errors;
+  }
+
+  private static List<String> startErrorsOf(PodState pod, StatusContext context) {
+    List<String> errors = Stream.concat(
+            pod.containers().stream().map(ContainerState::waitingMessage),
+            context
+                .live()
+                .findLatestEvent(
+                    pod.object(), "FailedScheduling", "FailedMount", "FailedAttachVolume")
+                .stream()
+                .map(Event::message))
+        .filter(message -> !message.isBlank())
+        .toList();
+    // Events expire after an hour, and a mount that hangs has none.
+    Optional<Instant> created =
+        Timestamps.parseField(pod.object(), "metadata", "creationTimestamp");
+    if (errors.isEmpty() && context.isOlderThan(created, NORMAL_START_MINUTES)) {
+      return List.of("pod " + pod.name() + " has been Pending since " + Timestamps.format(created));
+    }
+    return errors;
   }
 }

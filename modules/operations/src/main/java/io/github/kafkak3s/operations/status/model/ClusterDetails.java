@@ -37,4 +37,9 @@ public interface ClusterDetails {
 
   /** Returns the report that a backup or restore has left on a broker's volume. */
   CompletableFuture<BackupReport> backupReport(String pod, String file);
+
+  /**
+   * Returns the provisioner's last report; empty if it writes none, or the report cannot be read.
+   */
+  CompletableFuture<Optional<ProvisionerReport>> provisionerReport();
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
@@ -224,5 +225,19 @@ public record CommittedManifests(ManifestModel bundle) {
   public String applyCommand() {
     return "kubectl apply " + (bundle.set().kustomizations().isEmpty() ? "-f " : "-k ")
         + directory();
+  }
+
+  /** Returns whether the provisioner keeps running and writes a report after each pass. */
+  public boolean hasContinuousProvisioner() {
+    return provisioners().stream().anyMatch(CommittedManifests::isContinuousProvisioner);
+  }
+
+  static boolean isContinuousProvisioner(K8sObject workload) {
+    return workload.node().scalarsAt("spec", "template", "spec", "containers").stream()
+        .anyMatch(argument -> argument.text().startsWith("--watch="));
+  }
+
+  public String userSecretName(String user) {
+    return User.secretName(name().replaceFirst(".*/", ""), user);
   }
 }

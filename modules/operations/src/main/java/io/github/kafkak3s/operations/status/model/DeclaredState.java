@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param addedBrokers the ids of the brokers that were added to the running cluster
  * @param drainingBrokers the ids of the brokers listed in the {@code drain} field
  * @param removedBrokers the ids of the brokers that were removed from kafka.yaml
+ * @param isPaused whether the provisioner is told not to correct differences
+ * @param hasRestore whether kafka.yaml has the field {@code restore}
  */
 public record DeclaredState(
     Map<String, Topic> topics,
@@ -29,7 +31,10 @@ public record DeclaredState(
     Set<String> shrinkingTopics,
     Set<Integer> addedBrokers,
     Set<Integer> drainingBrokers,
-    Set<Integer> removedBrokers) {
+    Set<Integer> removedBrokers,
+    DeclaredUsers users,
+    boolean isPaused,
+    boolean hasRestore) {
   /**
    * A declared topic.
    *
@@ -55,7 +60,10 @@ public record DeclaredState(
         state.lines(Kind.SHRINK).stream().map(StateLine::name).collect(Collectors.toSet()),
         state.nodeIds(Kind.ADDED),
         state.nodeIds(Kind.DRAIN),
-        state.nodeIds(Kind.REMOVED));
+        state.nodeIds(Kind.REMOVED),
+        new DeclaredUsers(state),
+        state.isPaused(),
+        !state.lines(Kind.RESTORE).isEmpty());
   }
 
   private static Topic toTopic(StateLine line) {

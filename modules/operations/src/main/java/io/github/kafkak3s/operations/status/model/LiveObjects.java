@@ -109,12 +109,13 @@ public final class LiveObjects {
             && readIntField(each, "status", "updatedReplicas")
                 == readIntField(each, "status", "replicas")
             && (readIntField(each, "status", "readyReplicas") == desiredReplicas(each)
-                || podsOf(each).stream().anyMatch(LiveObjects::hasCompletedInitContainer)))
+                || !CommittedManifests.isContinuousProvisioner(each)
+                    && podsOf(each).stream().anyMatch(LiveObjects::hasCompletedInitContainer)))
         .orElse(false);
   }
 
   /**
-   * Returns whether the provisioner pod's init container has applied topics and users. Pod
+   * Returns whether an older provisioner's init container has applied topics and users. Pod
    * readiness is not a usable signal, because the pod is unready while a partition move is stuck.
    */
   private static boolean hasCompletedInitContainer(PodState pod) {

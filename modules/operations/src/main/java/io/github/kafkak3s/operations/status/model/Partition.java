@@ -46,7 +46,7 @@ public record Partition(
     return hasLeader && inSync.size() < Math.min(minIsr, replicas.size());
   }
 
-  boolean isMoving() {
+  public boolean isMoving() {
     return !adding.isEmpty() || !removing.isEmpty();
   }
 

@@ -202,4 +202,11 @@ public record PodState(K8sObject object, List<ContainerState> containers) {
             || nodeName().isEmpty()
             || containers.stream().anyMatch(ContainerState::isFailing));
   }
+
+  /**
+   * Returns whether the main container runs and is not crash-looping. The pod need not be ready.
+   */
+  public boolean isRunningNormally() {
+    return runningContainer().filter(container -> !container.isFailing()).isPresent();
+  }
 }

@@ -34,6 +34,8 @@ public record Problem(
     String help,
     String rule,
     Facts facts) {
+  private static final int MAX_EVIDENCE_SAMPLE = 10;
+
   /**
    * The machine-readable part of a problem.
    *
@@ -208,5 +210,12 @@ public record Problem(
     return facts.quotedValues().stream()
         .anyMatch(text -> live.length() > 3 && text.contains(live)
             || field.contains(".") && text.contains(field));
+  }
+
+  /** Returns a copy with the first few messages of a list that can be long added as evidence. */
+  public Problem withEvidenceSample(List<String> messages) {
+    Problem problem = withEvidence(messages.stream().limit(MAX_EVIDENCE_SAMPLE));
+    int more = messages.size() - MAX_EVIDENCE_SAMPLE;
+    return more > 0 ? problem.withEvidence("and " + more + " more") : problem;
   }
 }

@@ -19,5 +19,7 @@ public enum Trait {
   /** A shortage of CPU time can cause the problem. */
   FOLLOWS_CPU_SHORTAGE,
   /** The problem reports the drift from the committed manifests as the reason why pods fail. */
-  REPORTS_DRIFT
+  REPORTS_DRIFT,
+  /** The problem is only information, and the cluster is healthy in spite of it. */
+  NOTICE
 }

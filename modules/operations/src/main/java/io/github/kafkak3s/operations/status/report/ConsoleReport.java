@@ -7,6 +7,7 @@ import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.NameLists;
@@ -44,12 +45,15 @@ public record ConsoleReport(StatusContext context) {
   }
 
   /** Returns the last line for a cluster without problems. */
-  public String summary() {
+  public String summary(Provisioning provisioning) {
     String name = context.committed().name();
     if (context.isStopped()) {
       return name + " is stopped on purpose, as the committed manifests specify";
     }
-    String match = "and the cluster matches the committed manifests";
+    String match = describeNotCompared(provisioning)
+        .map(subjects ->
+            "and the Kubernetes objects match the committed manifests. Not checked: " + subjects)
+        .orElse("and the cluster matches the committed manifests");
     if (context.kafka().leader().isEmpty()) {
       return "No problem was found. All pods are ready, " + match;
     }
@@ -71,7 +75,8 @@ public record ConsoleReport(StatusContext context) {
     return Lines.formatTable(rows);
   }
 
-  public List<String> clusterLines(PendingMoves moves, ManifestDrift differences) {
+  public List<String> clusterLines(
+      PendingMoves moves, ManifestDrift differences, Provisioning provisioning) {
     KafkaState kafka = context.kafka();
     List<String> lines = new ArrayList<>();
     if (kafka.leader().isPresent()) {
@@ -102,6 +107,12 @@ public record ConsoleReport(StatusContext context) {
             ? ""
             : ". These kinds could not be compared: "
                 + NameLists.joinNames(List.copyOf(differences.unknownKinds()))));
+    provisioning
+        .currentReport()
+        .ifPresent(report ->
+            lines.add("  topic provisioner: last pass at " + Timestamps.format(report.time())));
+    describeNotCompared(provisioning)
+        .ifPresent(subjects -> lines.add("  not checked: " + subjects));
     context.errors().forEach(words -> lines.add("  a kubectl query failed: " + words));
     return lines;
   }
@@ -127,5 +138,16 @@ public record ConsoleReport(StatusContext context) {
       return "the cluster matches ";
     }
     return count + (count == 1 ? " difference" : " differences") + " between the cluster and ";
+  }
+
+  private static Optional<String> describeNotCompared(Provisioning provisioning) {
+    List<String> subjects = provisioning.notCompared().stream()
+        .map(subject -> switch (subject) {
+          case TOPICS -> "topics";
+          case USERS -> "users";
+          case PROVISIONER_REPORT -> "the topic provisioner's report";
+        })
+        .toList();
+    return subjects.isEmpty() ? Optional.empty() : Optional.of(NameLists.joinNames(subjects));
   }
 }

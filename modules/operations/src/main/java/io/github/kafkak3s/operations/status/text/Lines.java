@@ -41,4 +41,9 @@ public final class Lines {
                 .stripTrailing())
         .toList();
   }
+
+  /** Puts each sentence on a line of its own if the text would otherwise be truncated. */
+  public static String splitIfLong(String sentences) {
+    return sentences.length() > MAX_LENGTH ? sentences.replace(". ", ".\n") : sentences;
+  }
 }

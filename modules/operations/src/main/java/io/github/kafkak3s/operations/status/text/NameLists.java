@@ -38,4 +38,9 @@ public final class NameLists {
     return (nodes.isEmpty() ? "A node" : nounWithNames("Node", nodes)) + " "
         + (nodes.size() > 1 ? pluralVerb : singularVerb);
   }
+
+  /** Returns {@code topic "a"} or {@code topics "a" and "b"}. */
+  public static String nounWithQuotedNames(String noun, List<String> names) {
+    return nounWithNames(noun, names.stream().map(Texts::quote).toList());
+  }
 }

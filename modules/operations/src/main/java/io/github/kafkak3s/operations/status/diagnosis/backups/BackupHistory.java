@@ -37,23 +37,24 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   Optional<Problem> diagnosePredecessor() {
     return findPredecessor().map(report -> {
       String point = report.field("lastRestorePoint");
-      Problem problem = Problem.error(
-              "This cluster is empty, but its backup repository has the backups of a lost"
-                  + " cluster. No topics, users or backups are created until you restore those"
-                  + " backups or abandon them")
+      Problem problem = Problem.error(describePredecessor())
           .withEvidence("the last good restore point is %s, with %s topics"
               .formatted(point, report.field("topics")));
+      // The automatic restore does not use the backups of another environment.
+      String source = report.field("predecessorTag");
+      String from = source.isEmpty() ? "" : ", from: " + source;
       return findJob("recover")
+          .filter(job -> source.isEmpty())
           .map(job -> withAutomaticRestoreAdvice(problem, job))
           .orElseGet(() -> problem.withHelp(
-              ("to get the records back, set \"restore: {before: %1$s}\"%2$s\nto abandon the"
+              ("to get the records back, set \"restore: {before: %1$s%3$s}\"%2$s\nto abandon the"
                       + " records and start with an empty cluster, set backup.startOver to %1$s instead")
-                  .formatted(point, CommittedManifests.APPLY_EDIT_ADVICE)));
+                  .formatted(point, CommittedManifests.APPLY_EDIT_ADVICE, from)));
     });
   }
 
   private Problem withAutomaticRestoreAdvice(Problem problem, BackupJob recover) {
-    List<String> startErrors = recover.podStartErrors(context.live());
+    List<String> startErrors = recover.podStartErrors(context);
     return problem
         .withSeverity(startErrors.isEmpty() ? Severity.WARNING : Severity.ERROR)
         .withEvidence(startErrors.stream())
@@ -86,7 +87,7 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
   }
 
   private List<String> errorsOf(BackupJob check) {
-    List<String> errors = new ArrayList<>(check.podStartErrors(context.live()));
+    List<String> errors = new ArrayList<>(check.podStartErrors(context));
     if (check.report().hasFailed()) {
       errors.add(check.report().message());
     }
@@ -142,5 +143,15 @@ record BackupHistory(StatusContext context, List<BackupJob> jobs) {
 
   private Optional<BackupJob> findJob(String command) {
     return jobs.stream().filter(job -> job.command().equals(command)).findFirst();
+  }
+
+  private String describePredecessor() {
+    if (isEmpty()) {
+      return "This cluster is empty, but its backup repository has the backups of a lost"
+          + " cluster. No topics, users or backups are created until you restore those"
+          + " backups or abandon them";
+    }
+    return "The backup repository has the backups of a lost cluster. This cluster makes no"
+        + " backups until you restore those backups or abandon them";
   }
 }

@@ -126,11 +126,11 @@ final class BackupSchedules {
     BackupReport report = job.report();
     // A backup that was refused while the cluster waited for a restore needs no further action.
     boolean hasFailed = report.hasFailed() && !report.kind().equals("predecessor");
-    List<String> startErrors = job.podStartErrors(context.live());
+    List<String> startErrors = job.podStartErrors(context);
     if (!isOverdue && !hasFailed && startErrors.isEmpty()) {
       return Optional.empty();
     }
-    String state = isOverdue ? "is overdue" : hasFailed ? "has failed" : "cannot start";
+    String state = isOverdue ? "is overdue" : describeFailure(report, hasFailed);
     boolean isDamaged = hasFailed && report.kind().equals("damage");
     return Optional.of(Problem.warning("The backup CronJob %s %s. Last successful backup: %s"
             .formatted(job.name(), state, formatAge(job)))
@@ -138,7 +138,9 @@ final class BackupSchedules {
         .withEvidence(hasFailed ? report.message() : "")
         .withEvidence(isSuspended(job) ? "the CronJob is suspended" : "")
         .withEvidence(startErrors.stream())
-        .withHelp("find and fix the cause. Then start a backup: " + job.startCommand(context)));
+        .withHelp(
+            job.stuckRunAdvice(context),
+            "find and fix the cause. Then start a backup: " + job.startCommand(context)));
   }
 
   private Optional<Problem> diagnoseNightlyJob(BackupJob job) {
@@ -158,7 +160,7 @@ final class BackupSchedules {
           .withEvidence(report.message())
           .withHelp("follow docs/backup.md, \"Repair a damaged repository\""));
     }
-    List<String> startErrors = job.podStartErrors(context.live());
+    List<String> startErrors = job.podStartErrors(context);
     Optional<String> state = hasFailed
         ? Optional.of("has failed")
         : describeLongRun(job)
@@ -172,7 +174,9 @@ final class BackupSchedules {
         .withEvidence(hasFailed ? report.message() : "")
         .withEvidence(isSuspended(job) ? "the CronJob is suspended" : "")
         .withEvidence(startErrors.stream())
-        .withHelp("find and fix the cause. Then run the Job again: " + job.startCommand(context)));
+        .withHelp(
+            job.stuckRunAdvice(context),
+            "find and fix the cause. Then run the Job again: " + job.startCommand(context)));
   }
 
   private Optional<String> describeLongRun(BackupJob job) {
@@ -230,5 +234,14 @@ final class BackupSchedules {
     return lastSuccess(job)
         .map(time -> Timestamps.format(Duration.between(time, context.time()).abs()) + " ago")
         .orElse("none yet");
+  }
+
+  private static String describeFailure(BackupReport report, boolean hasFailed) {
+    if (!hasFailed) {
+      return "cannot start";
+    }
+    return report.kind().equals("incomplete")
+        ? "has saved only some of the partitions"
+        : "has failed";
   }
 }

@@ -26,9 +26,12 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   /** How long the result of an automatic restore is shown. No commit marks it as read. */
   private static final int AUTOMATIC_RESULT_MINUTES = 3 * 24 * 60;
 
+  private static final String ID_ANNOTATION = "kafka-k3s/restore-id";
+
   /** Returns the restore in kafka.yaml, or else a running, failed or recent automatic restore. */
   static Optional<RestoreStatus> find(StatusContext context, List<BackupJob> jobs) {
     return findByCommand(context, jobs, "restore")
+        .filter(restore -> !restore.wasCompletedByLostCluster())
         .or(() -> findByCommand(context, jobs, "recover")
             // Without a verdict, the CronJob has not found anything to restore yet.
             .filter(restore -> !restore.report.field("verdict").isEmpty())
@@ -42,10 +45,19 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
         .filter(job -> job.command().equals(command))
         .findFirst()
         .map(job -> {
-          String id = job.object().annotations().getOrDefault("kafka-k3s/restore-id", "automatic");
+          String id = job.object().annotations().getOrDefault(ID_ANNOTATION, "automatic");
           boolean isOwn = job.report().field("restoreId").equals(id);
           return new RestoreStatus(context, job, isOwn ? job.report() : BackupReport.NONE);
         });
+  }
+
+  /**
+   * Returns whether this restore was left in kafka.yaml from before the cluster was lost. It is
+   * then not repeated.
+   */
+  private boolean wasCompletedByLostCluster() {
+    String id = job.object().annotations().getOrDefault(ID_ANNOTATION, "automatic");
+    return List.of(job.report().field("completedRestores").split(" ", -1)).contains(id);
   }
 
   boolean isAutomatic() {
@@ -106,7 +118,7 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
     return Optional.of(Problem.warning("The restore is " + report.state())
         .withSeverity(report.state().equals("running") ? Severity.INFO : Severity.WARNING)
         .withEvidence(report.message())
-        .withEvidence(job.podStartErrors(context.live()).stream()));
+        .withEvidence(job.podStartErrors(context).stream()));
   }
 
   private Optional<Problem> diagnoseResult() {
@@ -147,9 +159,11 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
   }
 
   private Problem failure(String message) {
+    String waiting = context.committed().hasContinuousProvisioner()
+        ? "Changes to its topics"
+        : "The topics and users of kafka.yaml";
     return Problem.error(
-            "The restore has failed. The topics and users of kafka.yaml are not applied"
-                + " until the restore is complete")
+            "The restore has failed. " + waiting + " are not applied until the restore is complete")
         .withEvidence(message)
         .withEvidence(report.warnings())
         .withHelp(helpForFailure());
@@ -178,7 +192,7 @@ record RestoreStatus(StatusContext context, BackupJob job, BackupReport report) 
           + " is not running, because the restore uses its volume");
     }
     return Problem.warning("The restore has not started")
-        .withEvidence(job.podStartErrors(context.live()).stream())
+        .withEvidence(job.podStartErrors(context).stream())
         .withHelp(
             context.live().find(job.object()).isPresent()
                 ? "look for the reason in the events of its pod: "

@@ -24,63 +24,51 @@ final class MissingObjectMessages {
   }
 
   static Problem notApplied(StatusContext context, String kind, String name, String file) {
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp("create it from " + file + " by applying the manifests again: "
-            + context.applyCommand())
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+            + context.applyCommand());
   }
 
   static Problem notCreated(
       StatusContext context, String kind, String name, String sourceKind, String sourceName) {
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp("find out why " + sourceKind + " \"" + sourceName + "\" has not created the "
-            + kind + ": " + context.kubectlCommand("describe " + sourceKind + " " + sourceName))
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+            + kind + ": " + context.kubectlCommand("describe " + sourceKind + " " + sourceName));
   }
 
   static Problem missingCertificate(StatusContext context, String kind, String name) {
     Advice advice = new Advice(context);
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp(
             advice.restoreLostCluster(),
             "create the Secret with the certificate of its listener: "
                 + context.kubectlCommand(
-                    "create secret tls " + name + " --cert=tls.crt --key=tls.key"))
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+                    "create secret tls " + name + " --cert=tls.crt --key=tls.key"));
   }
 
   static Problem missingSecret(StatusContext context, String kind, String name) {
     Advice advice = new Advice(context);
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp(
             advice.restoreLostCluster(),
             "if the Secret existed before, recreate it from your saved copy",
             "for a new cluster or user, run mvn kafka-k3s:secrets. It writes the Secret"
                 + " to a file and prints the command that creates it",
-            "the pods start by themselves within two minutes after the Secret is created")
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+            "the pods start by themselves within two minutes after the Secret is created");
   }
 
   static Problem missingObject(String kind, String name) {
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp("create " + kind + " \"" + name
-            + "\", or remove the reference to it from the pod template")
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+            + "\", or remove the reference to it from the pod template");
   }
 
   static Problem missingPvc(String kind, String name) {
-    return Problem.error(kind + " \"" + name + "\" does not exist")
+    return doesNotExist(kind, name)
         .withHelp(
             "if the old volume still exists, bind the PVC to it"
                 + " (docs/taking-over-disks.md). A new PVC would otherwise get an empty disk",
-            "if there is no old volume, create the PVC")
-        .withRule("KK1002")
-        .withQuotedValues(kind, name);
+            "if there is no old volume, create the PVC");
   }
 
   static Problem missingKey(String key, String kind, String name) {
@@ -88,5 +76,11 @@ final class MissingObjectMessages {
         .withHelp("add the key \"" + key + "\", or correct the key name that the pod refers to")
         .withRule("KK8018")
         .withQuotedValues(kind, name, key);
+  }
+
+  private static Problem doesNotExist(String kind, String name) {
+    return Problem.error(kind + " \"" + name + "\" does not exist")
+        .withRule("KK1002")
+        .withQuotedValues(kind, name);
   }
 }

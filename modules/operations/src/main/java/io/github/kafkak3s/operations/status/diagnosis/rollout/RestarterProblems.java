@@ -58,7 +58,7 @@ public record RestarterProblems(StatusContext context) {
     return new MissingPodProblems(context)
         .diagnoseWorkload(restarter)
         .or(() -> pods.stream()
-            .filter(pod -> !pod.isReady() && !pod.isTerminating() && !isRunningNormally(pod))
+            .filter(pod -> !pod.isReady() && !pod.isTerminating() && !pod.isRunningNormally())
             .map(new PodProblems(context)::diagnoseUnreadyPod)
             .filter(problem -> !problem.isInfo())
             .findFirst())
@@ -74,10 +74,6 @@ public record RestarterProblems(StatusContext context) {
             + context.kubectlCommand("describe pod -l " + Restarter.LABEL) + "; "
             + context.kubectlCommand("logs --previous deployment/" + restarter.name())
         : cause.help();
-  }
-
-  private static boolean isRunningNormally(PodState pod) {
-    return pod.runningContainer().filter(container -> !container.isFailing()).isPresent();
   }
 
   /**

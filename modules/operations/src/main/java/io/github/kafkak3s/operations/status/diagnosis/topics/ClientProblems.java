@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
@@ -90,10 +91,7 @@ public record ClientProblems(StatusContext context) {
             .filter(each -> each.hasKind("Deployment"))
             .findFirst()
             .map(each -> Help.steps(List.of(
-                "if you changed the password in the Secret, set it in Kafka by rerunning the"
-                    + " topic provisioner: "
-                    + new PodDeletion(context).restartCommand(each),
-                "restart the client with the password from the Secret")))
+                passwordChangeStep(each), "restart the client with the password from the Secret")))
             .orElse("configure the client with the password that Kafka has for its user"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
@@ -158,7 +156,11 @@ public record ClientProblems(StatusContext context) {
         .flatMap(each -> each.currentTermination().stream())
         .anyMatch(
             end -> !end.isFailure() && end.finishedAt().filter(last::isBefore).isPresent());
-    return isApplied || attempts.size() > 1 && expected.isBefore(context.time());
+    // A provisioner that keeps running becomes ready when it has applied a commit.
+    boolean becameReady = context
+        .provisionerPods()
+        .anyMatch(pod -> pod.readySince().filter(last::isBefore).isPresent());
+    return isApplied || becameReady || attempts.size() > 1 && expected.isBefore(context.time());
   }
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
@@ -172,5 +174,13 @@ public record ClientProblems(StatusContext context) {
     return context.live().pods().stream()
         .filter(pod -> pod.statusField("podIP").equals(attempt.match().group(1)))
         .findFirst();
+  }
+
+  private String passwordChangeStep(K8sObject provisioner) {
+    if (context.committed().hasContinuousProvisioner()) {
+      return "if you changed the password in the Secret, wait up to three minutes until Kafka has it";
+    }
+    return "if you changed the password in the Secret, set it in Kafka by rerunning the"
+        + " topic provisioner: " + new PodDeletion(context).restartCommand(provisioner);
   }
 }

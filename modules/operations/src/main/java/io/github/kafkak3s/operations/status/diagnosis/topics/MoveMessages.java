@@ -12,14 +12,14 @@ final class MoveMessages {
             + " goal with -Dkafka-k3s.wait=3600");
   }
 
-  static Problem stalledMove(String progress, String rerun) {
+  static Problem stalledMove(String progress, String correction) {
     return Problem.warning(
             "Replicas still have to move to other brokers, but no reassignment is running ("
                 + progress + ")")
         .withHelp(
             "read the log of the topic provisioner, which starts the reassignments, and"
                 + " fix the error that it reports",
-            "then rerun the topic provisioner: " + rerun);
+            "then " + correction);
   }
 
   static Problem slowMove(String progress, String receivers) {

@@ -5,6 +5,8 @@ import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
+import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -21,7 +23,8 @@ import java.util.stream.Stream;
  * Reports partition moves, the obstacles that stop them, and removed brokers that still hold
  * records or are still registered.
  */
-public record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves moves) {
+public record MoveProblems(
+    StatusContext context, KafkaState kafka, PendingMoves moves, Provisioning provisioning) {
   /**
    * The time, in minutes, that a new provisioner pod may take to start its first batch of partition
    * moves.
@@ -60,10 +63,11 @@ public record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves
 
   /** Reports the progress of pending partition moves, or reports that the moves have stalled. */
   public Optional<Problem> diagnoseMoveProgress() {
-    if (!moves.isPending()) {
+    Optional<String> blocked = findReportedMove(ProvisionerReport.Code.MOVE_BLOCKED);
+    if (!moves.isPending() && blocked.isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> failure = findMoverFailure();
+    Optional<String> failure = provisioning.isContinuous() ? blocked : findMoverFailure();
     if (failure.isPresent()) {
       return Optional.of(
           MoveMessages.failingMover(moves.describeProgress()).withEvidence(failure.get()));
@@ -80,17 +84,20 @@ public record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves
           MoveMessages.slowMove(moves.describeProgress(), receivers).withEvidence(slowBatch.get()));
     }
     boolean isExpected = moves.isActive()
+        || findReportedMove(ProvisionerReport.Code.MOVING_REPLICAS).isPresent()
         || context
             .provisionerPods()
             .anyMatch(pod -> !context.isOlderThan(pod.readySince(), FIRST_BATCH_TIMEOUT_MINUTES));
     return Optional.of(
         isExpected
             ? MoveMessages.moving(moves.describeProgress())
-            : MoveMessages.stalledMove(
-                moves.describeProgress(), new ProvisionProblems(context).rerunCommand()));
+            : MoveMessages.stalledMove(moves.describeProgress(), Correction.step(provisioning)));
   }
 
-  /** Returns the termination message of a mover that exits because it cannot move some replicas. */
+  /**
+   * Returns the termination message of an older mover that exits because it cannot move some
+   * replicas.
+   */
   private Optional<String> findMoverFailure() {
     return context
         .provisionerPods()
@@ -170,5 +177,12 @@ public record MoveProblems(StatusContext context, KafkaState kafka, PendingMoves
                 "The broker is still an observer of the controller quorum. To confirm that it"
                     + " is registered, add brokers.txt to the saved kubectl output (docs/status.md).")
             : problem);
+  }
+
+  private Optional<String> findReportedMove(ProvisionerReport.Code code) {
+    return provisioning.unappliedItems().stream()
+        .filter(item -> item.code() == code)
+        .map(ProvisionerReport.Item::message)
+        .findFirst();
   }
 }

@@ -3,6 +3,8 @@ package io.github.kafkak3s.operations.status.diagnosis.topics;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.List;
 
 /** The messages about the provisioner. */
 public final class ProvisionMessages {
@@ -39,5 +41,51 @@ public final class ProvisionMessages {
     return Problem.info("The topic provisioner has not yet applied the topics of kafka.yaml to the"
             + " cluster")
         .withHelp(Advice.WAIT_FOR_ROLLOUT);
+  }
+
+  static Problem staleReport(StatusContext context, String lastPass) {
+    return Problem.warning("The topic provisioner has not completed a pass since " + lastPass
+            + ", so topics, users and passwords may not follow Git")
+        .withHelp(
+            "check the clocks of this computer and of the Kubernetes nodes",
+            "if they are right, look for the reason in the log: " + Correction.logCommand(context));
+  }
+
+  static Problem notReady(StatusContext context) {
+    return Problem.warning(
+            "The topic provisioner has not applied all topics and users, and its report cannot be read")
+        .withHelp("look for the reason in its log: " + Correction.logCommand(context));
+  }
+
+  static Problem paused() {
+    return Problem.warning(
+            "The topic provisioner is paused, so topics, users and passwords do not follow Git")
+        .withHelp("to resume it, " + Correction.RESUME);
+  }
+
+  static Problem waiting(StatusContext context, String subjects) {
+    return Problem.info("The topic provisioner is waiting to apply " + subjects)
+        .withHelp("it tries again by itself. To follow it, run " + Correction.logCommand(context));
+  }
+
+  static Problem missingPassword(String users, List<String> secrets) {
+    return Problem.warning("The topic provisioner cannot set the password of " + users
+            + " without the " + NameLists.nounWithQuotedNames("Secret", secrets))
+        .withHelp(
+            "if clients already use a password, create the Secret with that password",
+            "for a new user, run mvn kafka-k3s:secrets. It writes the Secret to a file and prints"
+                + " the command that creates it",
+            "the password reaches Kafka within three minutes after the Secret is created");
+  }
+
+  static Problem held(String subjects) {
+    return Problem.warning("The topic provisioner holds back a change to " + subjects)
+        .withHelp(
+            "decide as shown above. All other changes are still applied (docs/data-safety.md)");
+  }
+
+  static Problem failed(String subjects) {
+    return Problem.error("The topic provisioner cannot apply " + subjects)
+        .withHelp("fix the error shown above. The topic provisioner tries again every minute");
   }
 }

@@ -1,30 +1,16 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.List;
 
 /** The messages about topics. */
 final class TopicMessages {
   private TopicMessages() {}
-
-  static Problem missingTopic(String topicsWithVerb, String rerun) {
-    return Problem.error("The " + topicsWithVerb
-            + " not exist in Kafka, although declared in kafka.yaml. Clients cannot"
-            + " produce to or consume from a missing topic")
-        .withHelp("recreating a deleted topic does not bring back its records. To recreate the"
-            + " topic, rerun the topic provisioner: " + rerun);
-  }
-
-  static Problem topicNotDeleted(String topic, String rerun) {
-    return Problem.warning("Topic \"" + topic
-            + "\" still exists, although kafka.yaml declares it with \"state: absent\"")
-        .withHelp(
-            "to keep the topic, remove the declaration from kafka.yaml",
-            "to delete the topic and all its records, first stop any client that"
-                + " recreates it. Then rerun the topic provisioner: " + rerun);
-  }
 
   static Problem morePartitions(StatusContext context, String topic, int live, int declared) {
     Advice advice = new Advice(context);
@@ -35,13 +21,6 @@ final class TopicMessages {
             "keep the extra partitions, because Kafka cannot remove them",
             advice.edit("set topics." + topic + ".partitions to " + live))
         .withTraits(Trait.EDITS_MANIFESTS);
-  }
-
-  static Problem fewerPartitions(String topic, int live, int declared, String rerun) {
-    return Problem.warning("Topic \"" + topic + "\" has only " + live + " of the " + declared
-            + " partitions that kafka.yaml declares. It was probably deleted and then"
-            + " recreated by a client")
-        .withHelp("add the partitions by rerunning the topic provisioner: " + rerun);
   }
 
   static Problem moreReplicas(StatusContext context, String topic, int live, int declared) {
@@ -56,22 +35,6 @@ final class TopicMessages {
         .withTraits(Trait.EDITS_MANIFESTS);
   }
 
-  static Problem topicConfig(
-      String topic,
-      String setting,
-      String live,
-      String declared,
-      String retentionWarning,
-      String rerun) {
-    return Problem.warning("The setting " + setting + " of topic \"" + topic
-            + "\" was changed by hand. Its value is \"" + live + "\", but kafka.yaml declares \""
-            + declared + "\"")
-        .withHelp(
-            retentionWarning,
-            "to keep the current value, write it into kafka.yaml",
-            "to go back to the value in kafka.yaml, rerun the topic provisioner: " + rerun);
-  }
-
   static Problem lostRecords(String pod, String partitions, String restoreAdvice) {
     return Problem.warning(
             pod + " started with an empty disk. These partitions had no other replica, so"
@@ -81,5 +44,62 @@ final class TopicMessages {
             "restart the consumers of these partitions, because the offsets begin at 0 again",
             "raise the replication factor to survive the next loss of a disk")
         .withRule("KK3503");
+  }
+
+  static Problem missingTopic(String topicsWithVerb, String correction) {
+    return Problem.error("The " + topicsWithVerb
+            + " not exist in Kafka, although declared in kafka.yaml. Clients cannot"
+            + " produce to or consume from a missing topic")
+        .withHelp(
+            "recreating a deleted topic does not bring back its records. To recreate the topic, "
+                + correction);
+  }
+
+  static Problem topicNotDeleted(String topic, String deletion) {
+    return Problem.warning("Topic \"" + topic
+            + "\" still exists, although kafka.yaml declares it with \"state: absent\"")
+        .withHelp(
+            "to keep the topic, remove the declaration from kafka.yaml",
+            "to delete the topic and all its records, first stop any client that"
+                + " recreates it. Then " + deletion);
+  }
+
+  static Problem fewerPartitions(String topic, int live, int declared, String correction) {
+    return Problem.warning("Topic \"" + topic + "\" has only " + live + " of the " + declared
+            + " partitions that kafka.yaml declares. It was probably deleted and then"
+            + " recreated by a client")
+        .withHelp("to add the partitions, " + correction);
+  }
+
+  static Problem topicConfig(
+      String topic,
+      String setting,
+      String live,
+      String declared,
+      String retentionWarning,
+      String correction) {
+    return Problem.warning("The setting " + setting + " of topic \"" + topic
+            + "\" was changed by hand. Its value is \"" + live + "\", but kafka.yaml declares \""
+            + declared + "\"")
+        .withHelp(
+            retentionWarning,
+            "to keep the current value, write it into kafka.yaml",
+            "to go back to the value in kafka.yaml, " + correction);
+  }
+
+  static Problem undeclaredSetting(String topic, String setting, String live, String outlook) {
+    return Problem.warning("Topic \"" + topic + "\" has the setting " + setting + "=" + live
+            + ", which kafka.yaml does not declare")
+        .withHelp(
+            outlook,
+            "to keep the setting, add \"" + setting + ": " + live + "\" to topics." + topic
+                + ".config" + CommittedManifests.APPLY_EDIT_ADVICE);
+  }
+
+  static Problem undeclaredTopics(List<String> topics) {
+    return Problem.info(
+            "kafka.yaml does not declare the " + NameLists.nounWithQuotedNames("topic", topics))
+        .withHelp(Advice.ADOPT)
+        .withTraits(Trait.NOTICE);
   }
 }

@@ -1,19 +1,18 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
-import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
-import io.github.kafkak3s.operations.status.advice.RetentionRisk;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.model.DeclaredState;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
+import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.model.Topics;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,13 +23,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reports topics that differ from their declaration in kafka.yaml, or that have lost their records.
  */
 public record TopicProblems(
-    StatusContext context, Topics topics, PendingMoves moves, BackupStatus backups) {
+    StatusContext context, Provisioning provisioning, PendingMoves moves, BackupStatus backups) {
   private static final Duration LOOKBACK = Duration.ofDays(1);
 
   /**
@@ -44,6 +42,7 @@ public record TopicProblems(
 
   /** Returns the differences from the declared topics, errors first. */
   public List<Problem> diagnoseDeclaredTopics() {
+    Topics topics = context.kafka().topics();
     if (!topics.isComplete()) {
       return List.of();
     }
@@ -52,17 +51,20 @@ public record TopicProblems(
     List<String> missing = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (DeclaredState.Topic topic : moves.declaredState().topics().values()) {
+      if (provisioning.explains(ProvisionerReport.Kind.TOPIC, topic.name())) {
+        continue;
+      }
       if (live.containsKey(topic.name())) {
         compareWithLivePartitions(topic, live.get(topic.name())).ifPresent(problems::add);
+        problems.addAll(new TopicConfigProblems(provisioning, moves).findProblems(topic));
       } else if (!topic.isAbsent()) {
         missing.add(topic.name());
       }
     }
     if (!missing.isEmpty()) {
       String subject =
-          NameLists.nounWithNames("topic", missing.stream().map(Texts::quote).toList())
-              + (missing.size() == 1 ? " does" : " do");
-      Problem problem = TopicMessages.missingTopic(subject, provisionerRerunCommand());
+          NameLists.nounWithQuotedNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
+      Problem problem = TopicMessages.missingTopic(subject, Correction.step(provisioning));
       problems.add(
           0, backups.helpForMissingTopics(missing).map(problem::withHelp).orElse(problem));
     }
@@ -77,7 +79,7 @@ public record TopicProblems(
       DeclaredState.Topic topic, List<Partition> partitions) {
     String name = topic.name();
     if (topic.isAbsent()) {
-      return Optional.of(TopicMessages.topicNotDeleted(name, provisionerRerunCommand()));
+      return Optional.of(TopicMessages.topicNotDeleted(name, deletionStep(provisioning, name)));
     }
     if (topic.partitions() > 0 && partitions.size() != topic.partitions()) {
 
@@ -85,7 +87,7 @@ public record TopicProblems(
           partitions.size() > topic.partitions()
               ? TopicMessages.morePartitions(context, name, partitions.size(), topic.partitions())
               : TopicMessages.fewerPartitions(
-                  name, partitions.size(), topic.partitions(), provisionerRerunCommand()));
+                  name, partitions.size(), topic.partitions(), Correction.step(provisioning)));
     }
     int factor =
         partitions.stream().mapToInt(each -> each.targetReplicas().size()).max().orElse(0);
@@ -94,41 +96,7 @@ public record TopicProblems(
         && !moves.declaredState().shrinkingTopics().contains(name)) {
       return Optional.of(TopicMessages.moreReplicas(context, name, factor, topic.factor()));
     }
-    return diagnoseConfigDrift(topic);
-  }
-
-  private Optional<Problem> diagnoseConfigDrift(DeclaredState.Topic topic) {
-    Map<String, String> live = topics.configs().get(topic.name());
-    return topic.config().entrySet().stream()
-        // Ignore min.insync.replicas during a move, because the provisioner lowers that setting
-        // while a partition has too few replicas.
-        .filter(each -> !(each.getKey().equals("min.insync.replicas") && moves.isPending()))
-        .filter(
-            each -> !areConfigValuesEqual(each.getValue(), live.getOrDefault(each.getKey(), "")))
-        .findFirst()
-        .map(each -> TopicMessages.topicConfig(
-            topic.name(),
-            each.getKey(),
-            live.getOrDefault(each.getKey(), "not set"),
-            each.getValue(),
-            RetentionRisk.warning(Stream.of(each.getKey())),
-            provisionerRerunCommand()));
-  }
-
-  /**
-   * Returns whether a declared config value equals a live value. Kafka normalizes values, so
-   * {@code 0.50} equals {@code 0.5}.
-   */
-  private static boolean areConfigValuesEqual(String declared, String live) {
-    try {
-      return new BigDecimal(declared).compareTo(new BigDecimal(live)) == 0;
-    } catch (NumberFormatException e) {
-      return declared.equalsIgnoreCase(live);
-    }
-  }
-
-  private String provisionerRerunCommand() {
-    return new ProvisionProblems(context).rerunCommand();
+    return Optional.empty();
   }
 
   /**
@@ -172,5 +140,29 @@ public record TopicProblems(
           }
         });
     return List.copyOf(emptied);
+  }
+
+  /**
+   * Returns how to delete an absent topic that has reappeared. A periodic pass never deletes
+   * records.
+   */
+  static String deletionStep(Provisioning provisioning, String topic) {
+    if (!provisioning.isContinuous()) {
+      return Correction.step(provisioning);
+    }
+    // The option is a regular expression, in which a dot would match other topics too.
+    String pattern = topic.contains(".") ? "'" + topic.replace(".", "[.]") + "'" : topic;
+    return "run "
+        + provisioning
+            .context()
+            .committed()
+            .toolCommand("kafka-topics", "", "--delete --topic " + pattern);
+  }
+
+  public Optional<Problem> diagnoseUndeclaredTopics() {
+    List<String> names = provisioning.undeclaredTopics();
+    return names.isEmpty() || !context.committed().isGenerated()
+        ? Optional.empty()
+        : Optional.of(TopicMessages.undeclaredTopics(names));
   }
 }

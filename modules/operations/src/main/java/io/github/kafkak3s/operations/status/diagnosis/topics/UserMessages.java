@@ -1,0 +1,51 @@
+package io.github.kafkak3s.operations.status.diagnosis.topics;
+
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.List;
+
+/** The messages about users, ACLs and quotas. */
+final class UserMessages {
+  private UserMessages() {}
+
+  static Problem revokedAccess(List<String> users, String correction) {
+    return Problem.error("Kafka still grants access that kafka.yaml has revoked from "
+            + NameLists.nounWithQuotedNames("user", users))
+        .withHelp("to revoke the access, " + correction);
+  }
+
+  static Problem excessPermissions(List<String> users, String correction) {
+    return Problem.error("Kafka grants more than kafka.yaml allows to "
+            + NameLists.nounWithQuotedNames("user", users))
+        .withHelp(
+            "to keep a permission, declare it for the user" + CommittedManifests.APPLY_EDIT_ADVICE,
+            "to revoke it, " + correction);
+  }
+
+  static Problem missingAccess(List<String> users, String correction) {
+    return Problem.error("Kafka does not grant the access that kafka.yaml declares for "
+            + NameLists.nounWithQuotedNames("user", users))
+        .withHelp("to grant the access, " + correction);
+  }
+
+  static Problem differentQuotas(List<String> users, String correction) {
+    return Problem.warning("The quotas of " + NameLists.nounWithQuotedNames("user", users)
+            + " differ from kafka.yaml")
+        .withHelp(
+            "to keep a quota, write it into kafka.yaml",
+            "to go back to the quotas in kafka.yaml, " + correction);
+  }
+
+  static Problem undeclaredUsers(List<String> users) {
+    return Problem.info(
+            "kafka.yaml does not declare the " + NameLists.nounWithQuotedNames("user", users))
+        .withHelp(
+            Advice.ADOPT,
+            "to revoke the access of a user, declare it with \"state: absent\"",
+            "if another tool manages a user, list it under provisioner.exemptUsers")
+        .withTraits(Trait.NOTICE);
+  }
+}

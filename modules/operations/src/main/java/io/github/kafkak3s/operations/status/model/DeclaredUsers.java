@@ -1,0 +1,100 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The users of the committed manifests, and their rule for all other principals. */
+public final class DeclaredUsers {
+  private static final String USER_TYPE = "User:";
+
+  private final StateFile state;
+  private final String authentication;
+  private final Map<String, Access> byPrincipal = new TreeMap<>();
+
+  DeclaredUsers(StateFile state) {
+    this.state = state;
+    authentication = state.lines(StateLine.Kind.LOGIN).stream()
+        .map(StateLine::name)
+        .findFirst()
+        .orElse("");
+    Map<String, Set<Access.Acl>> acls = Stream.of(StateLine.Kind.ALLOW, StateLine.Kind.DENY)
+        .flatMap(kind -> state.lines(kind).stream())
+        .filter(line -> line.arguments().size() >= 4)
+        .collect(Collectors.groupingBy(
+            StateLine::name, Collectors.mapping(DeclaredUsers::toAcl, Collectors.toSet())));
+    for (StateLine user : state.lines(StateLine.Kind.USER)) {
+      Map<String, Double> quotas = new TreeMap<>();
+      user.settings().forEach((name, value) -> quotas.put(name, Access.parseQuota(value)));
+      Set<String> mechanisms =
+          usesPasswords() && !user.isAbsent() ? Set.of(authentication) : Set.of();
+      byPrincipal.put(
+          principalOf(user.name()),
+          new Access(mechanisms, acls.getOrDefault(user.name(), Set.of()), quotas));
+    }
+  }
+
+  /** Reads a line such as {@code allow shop write topic orders*}, which may end in a host. */
+  private static Access.Acl toAcl(StateLine line) {
+    List<String> tokens = line.arguments();
+    String resource = tokens.get(2);
+    String pattern = resource.equals("cluster") ? "*" : tokens.get(3);
+    boolean isPrefix = pattern.length() > 1 && pattern.endsWith("*");
+    return new Access.Acl(
+        line.kind() == StateLine.Kind.DENY,
+        tokens.get(1),
+        resource,
+        isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern,
+        isPrefix,
+        tokens.size() > 4 ? tokens.get(4) : "*");
+  }
+
+  /** Returns the declared access of each principal. A user with {@code state: absent} has none. */
+  public Map<String, Access> byPrincipal() {
+    return byPrincipal;
+  }
+
+  /** Returns whether the manifests say anything about users. */
+  public boolean areManaged() {
+    return !byPrincipal.isEmpty() || state.revokesUndeclaredUsers();
+  }
+
+  public boolean usesPasswords() {
+    return authentication.startsWith("scram-");
+  }
+
+  public String principalOf(String user) {
+    return USER_TYPE + (authentication.equals("mutual-tls") ? "CN=" : "") + user;
+  }
+
+  /** Returns the name that a principal has in kafka.yaml and in messages. */
+  public String nameOf(String principal) {
+    String prefix = principalOf("");
+    return principal.startsWith(prefix)
+        ? principal.substring(prefix.length())
+        : withoutType(principal);
+  }
+
+  /** Returns a principal as {@code provisioner.exemptUsers} spells it. */
+  public static String withoutType(String principal) {
+    return principal.startsWith(USER_TYPE) ? principal.substring(USER_TYPE.length()) : principal;
+  }
+
+  /** Returns whether a principal is neither declared nor exempt. */
+  public boolean isUndeclared(String principal) {
+    return !byPrincipal.containsKey(principal) && !state.isExempt(withoutType(principal));
+  }
+
+  /** Returns whether a principal must have no access at all. */
+  public boolean isRevoked(String principal) {
+    if (byPrincipal.containsKey(principal)) {
+      return state.find(StateLine.Kind.USER, nameOf(principal)).orElseThrow().isAbsent();
+    }
+    return state.revokesUndeclaredUsers() && isUndeclared(principal);
+  }
+}
