@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that patches for the old provisioning Job also apply to the Deployment that replaced it.
- */
+/** Tests that patches for the former Job and the former pod apply to the current provisioner. */
 class ProvisionPatchTest {
   private static final String TOLERATION_PATCH =
       "{op: add, path: /spec/template/spec/tolerations, value: [{key: dedicated, operator: Exists}]}";
@@ -91,6 +94,66 @@ class ProvisionPatchTest {
     // applied.
     assertTrue(deployment.contains("config-sha256"), deployment);
     assertEquals(List.of(), findings.sorted());
+  }
+
+  @Test
+  void appliesPatchOfFormerInitContainerAndMoverToSingleContainer() throws IOException {
+    String heap = "[{name: KAFKA_OPTS, value: -Xmx256m}]";
+    YamlNode pod = patchPod(
+        add("initContainers/0/env", heap),
+        add("initContainers/0/resources/limits/memory", "512Mi"),
+        add("containers/1/env", heap),
+        add("containers/1/resources/limits/memory", "512Mi"));
+    assertEquals(List.of(), namesOf(pod, "initContainers"));
+    assertEquals(List.of("provision"), namesOf(pod, "containers"));
+    assertEquals("512Mi", memoryLimitOf(pod));
+    assertEquals(List.of("KAFKA_OPTS"), namesOf(pod.itemsAt("containers").get(0), "env"));
+  }
+
+  /** A limit that is too low for the JVM was meant for the former idle container. */
+  @ParameterizedTest
+  @CsvSource({"containers/0, 1Gi, 1Gi", "containers/1, 1Gi, 1Gi", "containers/0, 64Mi, 256Mi"})
+  void patchesMemoryLimit(String container, String patched, String expected) throws IOException {
+    assertEquals(
+        expected, memoryLimitOf(patchPod(add(container + "/resources/limits/memory", patched))));
+  }
+
+  @Test
+  void keepsContainersThatPatchesAddToFormerPod() throws IOException {
+    YamlNode pod = patchPod(
+        add("initContainers/0", "{name: wait, image: 'busybox:1'}"),
+        add("containers/-", "{name: proxy, image: 'busybox:1'}"),
+        add("containers/2/workingDir", "/tmp"),
+        add("initContainers/1/resources/limits/memory", "1Gi"));
+    assertEquals(List.of("wait"), namesOf(pod, "initContainers"));
+    assertEquals(List.of("provision", "proxy"), namesOf(pod, "containers"));
+    assertEquals("1Gi", memoryLimitOf(pod));
+  }
+
+  @Test
+  void keepsProvisionerWhenPatchRemovesFormerIdleContainer() throws IOException {
+    YamlNode pod = patchPod("{op: remove, path: /spec/template/spec/containers/0}");
+    assertEquals(List.of("provision"), namesOf(pod, "containers"));
+  }
+
+  private YamlNode patchPod(String... operations) throws IOException {
+    String text = compile("Deployment", "a: {}", operations).get("jp-provision-deployment.yaml");
+    assertEquals(List.of(), findings.sorted());
+    return YamlReader.readSingleDocument("", text, YamlLimits.MANIFESTS, findings)
+        .orElseThrow()
+        .at("spec", "template", "spec");
+  }
+
+  private static String add(String path, String value) {
+    return "{op: add, path: /spec/template/spec/" + path + ", value: " + value + "}";
+  }
+
+  private static List<String> namesOf(YamlNode parent, String list) {
+    return parent.itemsAt(list).stream().map(item -> item.textAt("name")).toList();
+  }
+
+  private static String memoryLimitOf(YamlNode pod) {
+    return pod.itemsAt("containers").get(0).textAt("resources", "limits", "memory");
   }
 
   @Test

@@ -105,6 +105,7 @@ final class Reconciler implements AutoCloseable {
     private final PassResult result;
     private Optional<UserChanges> liveUsers = Optional.empty();
     private Optional<BackupGuard.Block> pendingRecovery = Optional.empty();
+    private Optional<RetentionGuard> retention = Optional.empty();
     private boolean hasComparedTopics;
 
     Pass(Admin admin, ChangeSet changes, PassResult result) {
@@ -125,6 +126,7 @@ final class Reconciler implements AutoCloseable {
       apply(
           Subject.FEATURES,
           () -> new FeatureChanges(admin, changes).compare(state.mergedOptionsOfKind("feature")));
+      apply(Subject.TOPICS, this::recordRetentionRequests);
       moves.report(changes);
       moveError.ifPresent(error -> changes.report(Subject.REPLICAS, Code.NOT_COMPARED, error));
     }
@@ -163,7 +165,8 @@ final class Reconciler implements AutoCloseable {
       moves.observe(layout, !growing.isEmpty());
       ClusterDefaults defaults = new ClusterDefaults(state, growing);
       defaults.compare(admin, changes);
-      new TopicChanges(admin, changes, goals, defaults, guard, moves.mover())
+      retention = Optional.of(RetentionGuard.read(admin, state));
+      new TopicChanges(admin, changes, goals, defaults, guard, retention.get(), moves.mover())
           .compare(state, layout);
       hasComparedTopics = true;
       pendingRecovery = guard.pendingRecovery();
@@ -175,6 +178,12 @@ final class Reconciler implements AutoCloseable {
           .filter(name -> !name.startsWith("__"))
           .forEach(result.undeclaredTopics()::add);
       state.itemsOfKind("topic").forEach(topic -> result.undeclaredTopics().remove(topic.name()));
+    }
+
+    private void recordRetentionRequests() throws ExecutionException, InterruptedException {
+      if (retention.isPresent() && !isPaused) {
+        retention.get().recordCompletedRequests();
+      }
     }
 
     private void grantAccess() throws ExecutionException, InterruptedException {

@@ -32,6 +32,7 @@ final class TopicChanges {
   private final PlacementGoals goals;
   private final ClusterDefaults defaults;
   private final BackupGuard guard;
+  private final RetentionGuard retention;
   private final ReplicaMover mover;
 
   TopicChanges(
@@ -40,12 +41,14 @@ final class TopicChanges {
       PlacementGoals goals,
       ClusterDefaults defaults,
       BackupGuard guard,
+      RetentionGuard retention,
       ReplicaMover mover) {
     this.admin = admin;
     this.changes = changes;
     this.goals = goals;
     this.defaults = defaults;
     this.guard = guard;
+    this.retention = retention;
     this.mover = mover;
   }
 
@@ -148,7 +151,26 @@ final class TopicChanges {
         .keySet()
         .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
     new ConfigChanges(admin, changes)
-        .compare(DynamicConfigs.topicResource(name), "topic " + name, desired, actual);
+        .compare(
+            DynamicConfigs.topicResource(name),
+            "topic " + name,
+            permittedConfigs(name, desired, actual),
+            actual);
+  }
+
+  /**
+   * Returns the desired overrides, except for those that would delete records without a request.
+   */
+  private Map<String, String> permittedConfigs(
+      String topic, Map<String, String> desired, Map<String, String> actual)
+      throws ExecutionException, InterruptedException {
+    RetentionGuard.Decision decision = retention.decide(topic, desired, actual);
+    if (decision.outcome() == RetentionGuard.Outcome.HOLD) {
+      changes.report(Subject.topic(topic), Code.KEEPS_LESS, decision.message());
+    } else if (decision.outcome() == RetentionGuard.Outcome.WAIT) {
+      changes.report(Subject.topic(topic), Code.AWAITING_BROKER_DEFAULTS, decision.message());
+    }
+    return decision.configs();
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.provision.DesiredState.Item;
 import java.io.IOException;
@@ -14,6 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DesiredStateTest {
+  @Test
+  void isIncompleteIfPartsAreMissingOrFromDifferentCommits() {
+    assertTrue(new DesiredState(List.of("user shop")).isComplete());
+    assertTrue(new DesiredState(List.of("part abc 2", "part abc 2")).isComplete());
+    assertFalse(new DesiredState(List.of("part abc 2")).isComplete());
+    assertFalse(new DesiredState(List.of("part abc 2", "part def 2")).isComplete());
+  }
+
   @Test
   void ignoresCommentsEmptyLinesAndUnknownKinds() {
     DesiredState state = new DesiredState(List.of(

@@ -159,7 +159,10 @@ final class ProvisionCases {
             + " segment.ms removed (was 600000)\n"
             + SUCCESS_MESSAGE,
         runExpectingExitCode(
-            0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
+            0,
+            "topic changed cleanup.policy=compact,delete retention.ms=2000000",
+            "replaces changed versions=-1 id=1",
+            "replaces changed tombstones=-1 id=2"));
     assertEquals(
         "DEFAULT_CONFIG", client.topicConfigs("changed").get("segment.ms").source());
     // Kafka returns values of every type exactly as they were written, so the second run must
@@ -187,11 +190,11 @@ final class ProvisionCases {
   private void refusesLowerReplicationFactor() throws Exception {
     runExpectingExitCode(0, "topic single replicas=1");
     assertEquals(
-        "topic single: retention.ms=5\n"
+        "topic single: segment.ms=600000\n"
             + "Everything is applied, except:\n"
             + "Topic single has the replication factor 1, but 0 is declared. Set replicationFactor: 1."
             + " To remove replicas, lower it again in a later commit.\n",
-        runExpectingExitCode(EXIT_INVALID_STATE, "topic single replicas=0 retention.ms=5"));
+        runExpectingExitCode(EXIT_INVALID_STATE, "topic single replicas=0 segment.ms=600000"));
   }
 
   private void deletesAbsentTopics() throws Exception {

@@ -92,10 +92,12 @@ final class ProvisionUserCases {
    */
   static Stream<DynamicTest> essentialCasesFor(String release) throws Exception {
     ProvisionUserCases cases = new ProvisionUserCases(release, true);
-    return Stream.concat(
+    return Stream.of(
             Stream.of(dynamicTest(
                 "starts the broker", () -> LocalBundles.startAndAwaitReady(cases.cluster))),
-            cases.essentialCases())
+            cases.essentialCases(),
+            new WatchCases(cases.cluster, cases.directory, cases::client).cases())
+        .flatMap(group -> group)
         .onClose(cases::close);
   }
 

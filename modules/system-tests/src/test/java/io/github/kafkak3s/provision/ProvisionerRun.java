@@ -101,6 +101,10 @@ final class ProvisionerRun {
         .toList();
   }
 
+  boolean hasEnded() {
+    return exitCode.isDone();
+  }
+
   /** Stops the provisioner if it is still running. */
   void stop() {
     stopAction.run();

@@ -35,6 +35,9 @@ spec:
   # Without them, remove this line.
   validatingAdmissionPolicy: true
 
+  # With authentication, this file is the complete list of users: any other user loses its password, ACLs and quotas.
+  provisioner: {undeclaredUsers: revoke}
+
   # Kafka's own options, checked against the release above. Replication factors are derived from the number of brokers, and
   # log.retention.bytes from the disk size: records are deleted after 168 hours, or earlier if a partition exceeds that size.
   # config:

@@ -41,7 +41,11 @@ class ProvisionRendererTest {
         states.add(state);
       }
     }
-    assertEquals(ProvisionState.renderDesiredState(cluster), String.join("", states));
+    String partLine = states.get(0).substring(states.get(0).lastIndexOf("\npart ") + 1);
+    assertTrue(partLine.endsWith(" " + states.size() + "\n"), partLine);
+    assertTrue(states.stream().allMatch(state -> state.endsWith(partLine)));
+    assertEquals(
+        ProvisionState.renderDesiredState(cluster), String.join("", states).replace(partLine, ""));
     Object volume = Trees.valueAt(
         renderDeployment("{" + topics + "}"), "spec", "template", "spec", "volumes", 0);
     assertEquals(states.size(), Trees.listAt(volume, "projected", "sources").size());
