@@ -180,6 +180,10 @@ public final class SourceMap {
         .map(state -> switch (state.kind()) {
           case DRAIN -> nearestKeyLocation("spec", "drain");
           case THROTTLE -> nearestKeyLocation("spec", "rebalance", "throttle");
+          case UNDECLARED -> nearestKeyLocation("spec", "provisioner", "undeclaredUsers");
+          case EXEMPT -> nearestKeyLocation("spec", "provisioner", "exemptUsers");
+          case CORRECTIONS -> nearestKeyLocation("spec", "provisioner", "paused");
+          case RESTORING -> nearestKeyLocation("spec", "restore");
           case TOPIC -> nearestKeyLocation("spec", "topics", state.name());
           case USER, ALLOW, DENY -> nearestKeyLocation("spec", "users", state.name());
           default -> state.location();

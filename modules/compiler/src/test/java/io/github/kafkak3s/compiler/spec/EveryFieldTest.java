@@ -127,11 +127,12 @@ class EveryFieldTest {
     boolean isNeeded = false;
     for (GoldenCluster example : examples) {
       for (List<String> path : pathsWhereSet(example.tree(), List.of(field.split("\\.")))) {
+        Compilation with = example.compile(example.tree()).orElseThrow();
         Optional<Compilation> without = example.compile(withoutField(example.tree(), path));
-        isNeeded |= without.isEmpty();
-        Set<String> locations = without.isEmpty()
-            ? Set.of()
-            : sourcePointersOfChanges(example.compile(example.tree()).orElseThrow(), without.get());
+        // A field that only removes objects leaves no value to map back.
+        isNeeded |= without.isEmpty() || !fileNamesOf(with).containsAll(fileNamesOf(without.get()));
+        Set<String> locations =
+            without.isEmpty() ? Set.of() : sourcePointersOfChanges(with, without.get());
         if (!locations.isEmpty()) {
           String pointer = "/" + String.join("/", path) + "/";
           assertTrue(
@@ -168,12 +169,16 @@ class EveryFieldTest {
   /** Returns the kafka.yaml pointers that the changed values map to. */
   private static Set<String> sourcePointersOfChanges(Compilation with, Compilation without) {
     SourceMap sources = with.sourceMaps().get(with.bundles().get(0).directory());
-    Set<SourceMap.GeneratedValue> before = valuesInChangedFiles(without, with);
-    Set<SourceMap.GeneratedValue> after = valuesInChangedFiles(with, without);
+    Set<SourceMap.GeneratedValue> before = valuesInChangedFiles(without, with, fileNamesOf(with));
+    Set<SourceMap.GeneratedValue> after = valuesInChangedFiles(with, without, fileNamesOf(with));
     return Stream.concat(before.stream(), after.stream())
         .filter(value -> before.contains(value) != after.contains(value))
         .map(value -> sources.locate("", "", value).pointer())
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Set<String> fileNamesOf(Compilation compilation) {
+    return compilation.bundles().get(0).files().keySet();
   }
 
   private static YamlMap withoutField(YamlMap map, List<String> path) {
@@ -186,10 +191,11 @@ class EveryFieldTest {
 
   /** Returns all values from those files of a compilation that differ in the other compilation. */
   private static Set<SourceMap.GeneratedValue> valuesInChangedFiles(
-      Compilation compilation, Compilation other) {
+      Compilation compilation, Compilation other, Set<String> fileNames) {
     Set<SourceMap.GeneratedValue> values = new LinkedHashSet<>();
     compilation.bundles().get(0).files().forEach((name, text) -> {
-      if (!text.equals(other.bundles().get(0).files().get(name))
+      if (fileNames.contains(name)
+          && !text.equals(other.bundles().get(0).files().get(name))
           && !name.equals("kustomization.yaml")) {
         YamlNode object = parseYaml(text);
         for (YamlScalar scalar : object.scalarsAt()) {
