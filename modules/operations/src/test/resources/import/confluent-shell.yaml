@@ -15,6 +15,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
   # The new cluster has no Service for kafka-headless:9092. Point clients to kafka-bootstrap:9092.
 # This file replaces these objects: Namespace kafka-kraft, StatefulSet kafka, Service
 # kafka-headless, PodDisruptionBudget kafka.

@@ -19,6 +19,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: Deployment kafka-1, Deployment kafka-2, Deployment kafka-3,
 # Service kafka-1, Service kafka-2, Service kafka-3.
 # Fields that were not imported from Deployment kafka-1: strategy, volumes[data].

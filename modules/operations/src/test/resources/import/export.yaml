@@ -13,6 +13,9 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     log.retention.hours: 72
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: StatefulSet bus.
 # Fields that were not imported from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject,
 # affinity.nodeAffinity, initContainers[owner], initContainers[plugins].

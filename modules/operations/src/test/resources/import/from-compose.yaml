@@ -22,6 +22,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: metric.reporters: lan.shop.Reporter (Kafka does not include this class and would not
     # start. To use the class, build your own image)
   topics:

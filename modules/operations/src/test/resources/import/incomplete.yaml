@@ -20,6 +20,9 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     num.partitions: 6
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: num.io.threads (from a Secret)
     # Left out: background.threads (its value is computed when the pod starts)
     # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"

@@ -13,7 +13,11 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
-  config: {num.partitions: 3}
+  config:
+    num.partitions: 3
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: Namespace kafka, StatefulSet kafka, Service kafka, ConfigMap
 # kafka-config.
 # Fields that were not imported from StatefulSet kafka: affinity.podAntiAffinity,

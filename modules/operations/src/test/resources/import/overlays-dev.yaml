@@ -19,6 +19,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: StatefulSet broker-dev, Service broker-dev, ConfigMap
 # kafka-env-dev-7m47d92b8d.
 # Fields that were not imported from StatefulSet broker-dev: containers[kafka].command,

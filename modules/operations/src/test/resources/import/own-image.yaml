@@ -20,6 +20,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
   # The manifests do not show how clients authenticated, so every client has full access in the new
   # cluster. To restrict access, add the fields tls, authentication and users.
   # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to

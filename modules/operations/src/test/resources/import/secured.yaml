@@ -29,6 +29,9 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     num.partitions: 4
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: metrics.plugin.password (from a Secret)
     # Left out: metrics.plugin.place (from a Secret)
   # NetworkPolicy clients was not imported, so clients in every namespace can connect. Restrict them

@@ -19,5 +19,9 @@ spec:
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: mutual-tls
   users: {ops: {superUser: true}}
+  config:
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: Kafka bus, KafkaNodePool dual, KafkaUser ops.
 # Fields that were not imported from Kafka bus: kafka.authorization.superUsers[1].

@@ -10,6 +10,10 @@ spec:
   # storage.
   nodePools:
     bus: {replicas: 1, storage: {size: 5Gi}}
+  config:
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
   # The new cluster has no Service for bus-kafka-bootstrap:9092. Point clients to
   # bus-bootstrap:9092.
 # This file replaces these objects: Kafka bus.

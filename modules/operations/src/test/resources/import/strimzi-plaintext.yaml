@@ -20,6 +20,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
   # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.
   # Left out: tls, port 9094. This listener had no authentication, and only ACLs restricted its

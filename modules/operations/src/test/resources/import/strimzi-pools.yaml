@@ -43,9 +43,9 @@ spec:
   config:
     num.partitions: 6
     # Left out: audit.target (KK0008: its value contains a secret)
+    # Left out: message.max.bytes: 10MB (KK0003: message.max.bytes is "10MB", which is not an exact
+    # size)
     # Left out: log.retention.hour: 72 (KK3008: Kafka 4.2.0 has no setting log.retention.hour)
-    # Left out: message.max.bytes: 10MB (KK3009: Kafka would not start, because the value of
-    # message.max.bytes is invalid: "10MB" is not a whole number)
     # Left out: unclean.leader.election.enable: true (KK3014: unclean leader election is enabled, so
     # an out-of-sync replica can become the leader)
   topics:

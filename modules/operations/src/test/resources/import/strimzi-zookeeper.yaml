@@ -16,6 +16,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: inter.broker.protocol.version: 3.7 (KK3010: inter.broker.protocol.version is for
     # clusters with ZooKeeper and has no effect in a KRaft cluster)
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to

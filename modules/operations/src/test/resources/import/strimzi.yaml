@@ -21,6 +21,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
   topics:
     orders: {partitions: 12, replicationFactor: 3, config: {retention.ms: 7200000}}
 # This file replaces these objects: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.

@@ -22,6 +22,9 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     sasl.oauthbearer.clock.skew.seconds: 10
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
 # This file replaces these objects: StatefulSet kafka, ConfigMap kafka-config.
 # Fields that were not imported from StatefulSet kafka: containers[kafka].command,
 # containers[kafka].args, volumes[tls].

@@ -43,6 +43,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: broker.rack (its value is computed when the pod starts)
   topics: {orders: {partitions: 6}}
 # This file replaces these objects: StatefulSet hub.

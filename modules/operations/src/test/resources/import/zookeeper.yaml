@@ -23,6 +23,9 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
+    # disk size, and Kafka deletes the oldest records beyond that limit.
+    log.retention.bytes: -1
     # Left out: zookeeper.connect: zk-cs:2181 (KK3010: zookeeper.connect is for clusters with
     # ZooKeeper and has no effect in a KRaft cluster)
 # This file replaces these objects: StatefulSet kafka, Service kafka-hs, PodDisruptionBudget

@@ -140,7 +140,9 @@ final class ImportTask {
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
         "Imported from " + (source.isEmpty() ? "the project directory" : source) + how);
-    return new ClusterImport(linter(), this::compileToModel).renderKafkaYaml(cluster, head);
+    return new ClusterImport(
+            linter(), this::compileToModel, warning -> log.warn(Texts.escapeInvisible(warning)))
+        .renderKafkaYaml(cluster, head);
   }
 
   /**

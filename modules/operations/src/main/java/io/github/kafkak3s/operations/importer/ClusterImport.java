@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -29,6 +30,8 @@ import java.util.regex.Pattern;
  */
 public final class ClusterImport {
   private static final int MAX_ROUNDS = 100;
+  private static final List<String> RETENTION_BYTES_PATH =
+      List.of(KafkaYamlComposer.SPEC, KafkaYamlComposer.CONFIG, KafkaYamlComposer.RETENTION_BYTES);
 
   /**
    * The cap on a pool's replica count in trial compilations. The import compiles kafka.yaml once
@@ -62,15 +65,20 @@ public final class ClusterImport {
 
   private final Function<String, List<Finding>> check;
   private final Function<String, Optional<ManifestModel>> compiler;
+  private final Consumer<String> warnings;
 
   /**
    * Creates an importer.
    *
    * @param linter returns the compiler and lint findings for a kafka.yaml text
    * @param compiler compiles a kafka.yaml text, or returns empty if it does not compile
+   * @param warnings receives a message for each rejected value and each incomplete topic
    */
   public ClusterImport(
-      Function<String, List<Finding>> linter, Function<String, Optional<ManifestModel>> compiler) {
+      Function<String, List<Finding>> linter,
+      Function<String, Optional<ManifestModel>> compiler,
+      Consumer<String> warnings) {
+    this.warnings = warnings;
     this.check = linter;
     this.compiler = compiler;
   }
@@ -93,6 +101,12 @@ public final class ClusterImport {
     Set<String> replacedOptions = new TreeSet<>();
     cluster.nodes().forEach(node -> replacedOptions.addAll(node.replacedOptions()));
     removeRejectedValues(draft, replacedOptions);
+    warnAboutIncompleteTopics(cluster);
+    // Without this value, the compiler would derive a size limit from the disk size.
+    boolean lacksSizeLimit = draft.valueAt(RETENTION_BYTES_PATH) == null;
+    if (lacksSizeLimit) {
+      draft.put(-1, RETENTION_BYTES_PATH);
+    }
     if (!replacedOptions.isEmpty()) {
       draft.addComment(
           "These settings were not imported, because the plugin generates their values: "
@@ -104,9 +118,23 @@ public final class ClusterImport {
         cluster, compiled.map(ManifestModel::services).orElse(List.of()), draft);
     KafkaYamlDraft shortest =
         compiled.map(whole -> removeDefaults(draft, whole)).orElse(draft);
+    if (lacksSizeLimit && shortest.valueAt(RETENTION_BYTES_PATH) != null) {
+      shortest.addComment(
+          "This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the disk size, and Kafka deletes the oldest records beyond that limit.",
+          RETENTION_BYTES_PATH);
+    }
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     header.forEach(line -> shortest.addComment(line, List.of()));
     return shortest.toYaml();
+  }
+
+  private void warnAboutIncompleteTopics(ImportedCluster cluster) {
+    for (String topic : cluster.topics().keySet()) {
+      cluster
+          .comments()
+          .getOrDefault(List.of(KafkaYamlComposer.SPEC, "topics", topic), List.of())
+          .forEach(warnings);
+    }
   }
 
   /**
@@ -167,7 +195,7 @@ public final class ClusterImport {
     return second.rule().equals(InputRules.PLAIN_SECRET) ? second : first;
   }
 
-  private static void replaceWithComment(
+  private void replaceWithComment(
       List<String> path, Finding finding, KafkaYamlDraft draft, Set<String> replacedOptions) {
     String name = path.get(path.size() - 1);
     Object value = draft.valueAt(path);
@@ -187,6 +215,8 @@ public final class ClusterImport {
         : name;
     draft.addComment(
         "Left out: " + shown + " (" + finding.rule().id() + ": " + finding.message() + ")", path);
+    warnings.accept("%s was not imported, so kafka.yaml differs from the old cluster (%s: %s)."
+        .formatted(String.join(".", path), finding.rule().id(), finding.message()));
   }
 
   /** Returns the path of the nearest optional field at or above a JSON pointer. */

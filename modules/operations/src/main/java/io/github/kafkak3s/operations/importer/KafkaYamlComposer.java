@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 final class KafkaYamlComposer {
   static final String SPEC = "spec";
   static final String CONFIG = "config";
+  static final String RETENTION_BYTES = "log.retention.bytes";
   private static final List<String> METADATA = List.of("metadata");
   private static final Set<String> SECURITY_FIELDS = Set.of("tls", "authentication");
   private static final String POOLS = "nodePools";
@@ -218,7 +219,7 @@ final class KafkaYamlComposer {
         draft.addComment(
             "Left out: " + name + " (its value is empty)", List.of(SPEC, CONFIG, name));
       }
-      if (all.size() == 1) {
+      if (all.size() == 1 && !isSizeLimitOfSomeBrokers(name)) {
         draft.put(parseScalar(all.iterator().next()), SPEC, CONFIG, name);
         return;
       }
@@ -234,6 +235,16 @@ final class KafkaYamlComposer {
         }
       });
     });
+  }
+
+  /**
+   * Returns whether a setting is a size limit that must not spread to the brokers that had none.
+   */
+  private boolean isSizeLimitOfSomeBrokers(String name) {
+    return name.equals(RETENTION_BYTES)
+        && cluster.nodes().stream()
+            .anyMatch(node -> node.poolProperties().roles().contains(Role.BROKER)
+                && !node.options().containsKey(name));
   }
 
   /**
