@@ -96,6 +96,9 @@ final class Linter {
       }
     }
     List<ObjectFinding> all = linkToCauses(byRule);
+    all.replaceAll(each -> others.blocksOnlyOtherPrograms(each)
+        ? each.withFinding(each.finding().withImpact(Impact.OTHER_PROGRAM))
+        : each);
     if (input.bundle().hasOnlySingleNodeClusters()) {
       all.replaceAll(Linter::adjustForSingleNode);
     }

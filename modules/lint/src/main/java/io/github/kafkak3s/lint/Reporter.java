@@ -8,6 +8,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,7 @@ public final class Reporter {
    * Sets the object being checked. A finding's location alone may not identify the object, because
    * one line of a patch can change several objects.
    */
-  Reporter forObject(K8sObject checkedObject) {
+  public Reporter forObject(K8sObject checkedObject) {
     object = checkedObject;
     return this;
   }
@@ -75,11 +76,13 @@ public final class Reporter {
   /**
    * Reports a finding about the given object. If one line of a patch changes several objects, the
    * finding is attributed to {@code checkedObject}. If that is null, objects related to Kafka are
-   * preferred.
+   * preferred. A finding about a Strimzi resource in another directory is left to that directory.
    */
   public FindingBuilder at(K8sObject checkedObject, SourceLocation location, String message) {
     FindingBuilder report = new FindingBuilder(checkedObject, location, message);
-    builders.add(report);
+    if (checkedObject == null || !bundle().set().strimziSiblings().contains(checkedObject)) {
+      builders.add(report);
+    }
     return report;
   }
 
@@ -201,9 +204,11 @@ public final class Reporter {
     }
 
     Finding build(HelpVariableRewriter names) {
+      boolean isStrimzi = checked != null && checked.group().equals(StrimziCluster.API_GROUP);
+      String advice = isStrimzi ? help : names.rewriteHelp(help);
       return finding
           .withLocations(finding.location(), related)
-          .withHelp(names.rewriteHelp(help) + (movesData ? MOVE_WARNING : ""));
+          .withHelp(advice + (movesData ? MOVE_WARNING : ""));
     }
 
     /** Returns the checked object, or null if the rule did not specify an object. */

@@ -6,11 +6,15 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.ZooKeeperDetector;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
+import io.github.kafkak3s.manifests.files.ImportingBundles;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -26,18 +30,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
  * Kafka nor Kafka's tools and no Kafka node connects to it. Objects that only unrelated workloads
  * use are also unrelated, even if those workloads are in other directories. Findings about
  * unrelated objects are reported only if marked with {@link Reporter.FindingBuilder#affectsKafka}.
+ * A Secret or ConfigMap that no pod uses is unrelated if it is in another namespace than Kafka.
  * ZooKeeper counts as unrelated, except for findings that stop ZooKeeper or lose its data.
  */
 final class UnrelatedWorkloads {
   private static final Pattern HOST_SEPARATOR = Pattern.compile("[^A-Za-z0-9.-]+");
   private static final Pattern PROGRAM_SEPARATOR = Pattern.compile("[^A-Za-z0-9._-]+");
 
+  private static final Pattern KAFKA_TERMS =
+      Pattern.compile("(?i)kafka|kraft|broker|jaas|sasl|scram");
   private static final Set<Impact> FATAL_IMPACTS = Set.of(
       Impact.NOT_APPLIED,
       Impact.RECORDS_LOST,
@@ -84,13 +92,76 @@ final class UnrelatedWorkloads {
           && finding.severity() != Severity.INFO
           && FATAL_IMPACTS.contains(finding.impact());
     }
-    List<UnrelatedWorkloads> users = ofKafka.contains(object)
-        ? List.of()
-        : importers.computeIfAbsent(object, this::findImporters);
-    return users.isEmpty()
-        || users.stream()
-            .anyMatch(user -> user.concernsKafka(
-                user.bundle.set().findAt(object.location()).orElseThrow(), finding));
+    if (ofKafka.contains(object)) {
+      return true;
+    }
+    List<UnrelatedWorkloads> users = importers.computeIfAbsent(object, this::findImporters);
+    if (users.isEmpty()) {
+      return !isDataOfOtherProgram(object);
+    }
+    return users.stream()
+        .anyMatch(user ->
+            user.concernsKafka(user.bundle.set().findAt(object.location()).orElseThrow(), finding));
+  }
+
+  /**
+   * Returns whether a Secret or ConfigMap without a known pod is apart from Kafka and does not
+   * mention it.
+   */
+  private boolean isDataOfOtherProgram(K8sObject object) {
+    boolean isData = object.hasKind("Secret") || object.hasKind("ConfigMap");
+    if (!isData
+        || bundle.context().isGenerated()
+        || object.namespace().isEmpty()
+        || mentionsKafka(object)) {
+      return false;
+    }
+    if (!hasKafka()) {
+      // A directory that is linted alone is assumed to be meant for Kafka.
+      return bundle.set().importingBundles() != ImportingBundles.NONE;
+    }
+    return Stream.concat(
+            ofKafka.stream(), bundle.strimziClusters().stream().map(StrimziModel::kafka))
+        .noneMatch(user -> mayUse(user, object));
+  }
+
+  /** Returns whether an object of Kafka is in the same namespace as another object, or names it. */
+  private boolean mayUse(K8sObject user, K8sObject object) {
+    return namespaceOf(user).equals(object.namespace())
+        || user.node().scalarsAt().stream().anyMatch(text -> text.text().equals(object.name()));
+  }
+
+  private String namespaceOf(K8sObject object) {
+    if (!object.namespace().isEmpty()) {
+      return object.namespace();
+    }
+    return bundle.set().deployers().stream()
+        .flatMap(deployer -> deployer.defaultNamespace().stream())
+        .findFirst()
+        .orElse("default");
+  }
+
+  private static boolean mentionsKafka(K8sObject object) {
+    return Stream.concat(
+            object.node().scalarsAt().stream().map(YamlScalar::text),
+            ConfigKey.of(object).keySet().stream())
+        .anyMatch(KAFKA_TERMS.asPredicate());
+  }
+
+  private boolean hasKafka() {
+    return !bundle.nodes().isEmpty() || !bundle.strimziClusters().isEmpty();
+  }
+
+  /** Returns whether a finding is an error that only keeps other programs from being applied. */
+  boolean blocksOnlyOtherPrograms(ObjectFinding found) {
+    if (found.finding().severity() != Severity.ERROR) {
+      return false;
+    }
+    return switch (found.finding().impact()) {
+      case NOT_APPLIED -> !hasKafka();
+      case REJECTED -> !concernsKafka(found) || !hasKafka() && found.object().isEmpty();
+      default -> false;
+    };
   }
 
   private List<UnrelatedWorkloads> findImporters(K8sObject object) {

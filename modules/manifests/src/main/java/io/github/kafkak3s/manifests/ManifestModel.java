@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeReader;
 import io.github.kafkak3s.manifests.objects.Container;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NetworkPolicy;
@@ -17,8 +18,10 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.ProvisionedTopics;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.start.ContainerScript;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
  * @param workloads all objects that create pods, in manifest order
  * @param nodes the pods that run Kafka, ordered by workload and ordinal
  * @param clusters the Kafka clusters that these pods form
+ * @param strimziClusters the Strimzi clusters that the manifests define or have pools or topics for
  * @param budgets the PodDisruptionBudgets
  * @param policies the NetworkPolicies
  * @param topicCalls the commands that create topics, in workload order
@@ -45,6 +49,7 @@ public record ManifestModel(
     List<Workload> workloads,
     List<KafkaNode> nodes,
     List<KafkaCluster> clusters,
+    List<StrimziModel> strimziClusters,
     List<Service> services,
     List<DisruptionBudget> budgets,
     List<NetworkPolicy> policies,
@@ -92,6 +97,9 @@ public record ManifestModel(
         workloads,
         List.copyOf(nodes),
         ClusterReader.groupIntoClusters(nodes, dns),
+        set.strimziSiblings().clustersOf(set.distinctObjects()).stream()
+            .map(cluster -> StrimziModel.of(cluster, set, catalogues))
+            .toList(),
         List.copyOf(services),
         List.copyOf(budgets),
         List.copyOf(policies),
@@ -234,6 +242,25 @@ public record ManifestModel(
     return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, substrings));
   }
 
+  /** Returns the topics that scripts create. */
+  public List<DeclaredTopic> scriptedTopics() {
+    return topicCalls.stream().map(TopicCreateCommand::topic).toList();
+  }
+
+  /** Returns the topics that the provisioner creates. */
+  public List<DeclaredTopic> provisionedTopics() {
+    return ProvisionedTopics.findIn(set.ofKind("ConfigMap"));
+  }
+
+  /** Returns Strimzi's pools and topics whose {@code Kafka} resource was not found. */
+  public List<K8sObject> strimziResourcesWithoutCluster() {
+    return set.objects().stream()
+        .filter(StrimziCluster::isPoolOrTopic)
+        .filter(object ->
+            strimziClusters.stream().noneMatch(cluster -> cluster.resources().manages(object)))
+        .toList();
+  }
+
   /**
    * Returns whether any topic uses {@code default.replication.factor}. Auto-created topics use it,
    * and so do topics that kafka.yaml or a script declares without a replication factor.
@@ -241,9 +268,8 @@ public record ManifestModel(
   public boolean usesDefaultReplicationFactor(KafkaNode broker) {
     return context.isGenerated()
         || broker.declaredConfig().booleanValue("auto.create.topics.enable").orElse(true)
-        || Stream.concat(
-                topicCalls().stream(), TopicCreateCommand.findProvisionedTopics(this).stream())
-            .anyMatch(call -> call.replicationFactor().isEmpty());
+        || Stream.concat(scriptedTopics().stream(), provisionedTopics().stream())
+            .anyMatch(topic -> topic.replicationFactor().isEmpty());
   }
 
   /**
@@ -253,7 +279,7 @@ public record ManifestModel(
   public boolean createsTopics() {
     return !set.ofKind("KafkaTopic").isEmpty()
         || hasCommandContaining("kafka-topics", "--create")
-        || !TopicCreateCommand.findProvisionedTopics(this).isEmpty();
+        || !provisionedTopics().isEmpty();
   }
 
   /**

@@ -35,6 +35,8 @@ public enum Impact {
    * failure or high load. The console summarizes these warnings in one line.
    */
   IN_PRODUCTION,
+  /** The manifests of another program cannot be applied. */
+  OTHER_PROGRAM,
   /** Information that needs no action. Reports list it, but the console does not count it. */
   NONE
 }

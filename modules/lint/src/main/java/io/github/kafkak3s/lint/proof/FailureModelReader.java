@@ -1,13 +1,13 @@
 package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -180,11 +180,11 @@ final class FailureModelReader {
    * Returns the topics that the bundle creates. If the bundle has several Kafka clusters, the list
    * is empty, because it is unknown which cluster each topic belongs to.
    */
-  private List<TopicCreateCommand> createdTopics() {
-    List<TopicCreateCommand> made = new ArrayList<>();
+  private List<DeclaredTopic> createdTopics() {
+    List<DeclaredTopic> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
-      made.addAll(TopicCreateCommand.findProvisionedTopics(bundle));
-      made.addAll(bundle.topicCalls());
+      made.addAll(bundle.provisionedTopics());
+      made.addAll(bundle.scriptedTopics());
     }
     return made;
   }

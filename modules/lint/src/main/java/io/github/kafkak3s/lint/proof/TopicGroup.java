@@ -2,10 +2,10 @@ package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
-import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,27 +53,29 @@ public record TopicGroup(String name, int replicas, int minIsr) {
    * Returns the default and internal topics, plus the topics that the bundle creates with their own
    * settings.
    *
-   * @param topicCalls the commands that create topics in this cluster
+   * @param declaredTopics the topics that the bundle creates in this cluster
    * @param hasDefaults whether any topic uses the default replication factor
    */
   static Optional<List<TopicGroup>> of(
       KafkaCluster cluster,
       Optional<Integer> runningMinIsr,
-      List<TopicCreateCommand> topicCalls,
+      List<DeclaredTopic> declaredTopics,
       boolean hasDefaults) {
     Optional<Integer> least = runningMinIsr.isPresent() ? runningMinIsr : declaredMinIsr(cluster);
     Optional<List<TopicGroup>> topics =
         least.isPresent() ? of(cluster, least.get(), hasDefaults) : Optional.empty();
     if (topics.isPresent()) {
-      for (TopicCreateCommand call : topicCalls) {
-        long replicas = call.replicationFactor()
-            .orElse(call.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
+      for (DeclaredTopic topic : declaredTopics) {
+        long replicas = topic
+            .replicationFactor()
+            .orElse(topic.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
         // Skip topics with a replication factor above the broker count. Kafka rejects them, and
         // rule KK3006 reports them.
         if (replicas > 0 && replicas <= cluster.brokers().size()) {
-          long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
-          String name = call.topic()
-              .map(topic -> "topic " + Texts.quote(topic))
+          long own = Math.min(topic.minIsr().orElse((long) least.get()), replicas);
+          String name = topic
+              .name()
+              .map(each -> "topic " + Texts.quote(each))
               .orElse("topics created by a script");
           addIfDistinct(new TopicGroup(name, (int) replicas, (int) own), topics.get());
         }

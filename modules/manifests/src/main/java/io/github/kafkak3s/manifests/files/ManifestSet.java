@@ -16,6 +16,7 @@ import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.strimzi.StrimziSiblings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
  * @param kustomizeOutcome the result of evaluating the kustomizations
  * @param importedFiles the content of files in other bundles that contribute objects, by file name
  * @param importingBundles the bundles in other directories that use objects of this set
+ * @param strimziSiblings the related Strimzi resources in other directories
  */
 public record ManifestSet(
     String directory,
@@ -51,7 +53,8 @@ public record ManifestSet(
     List<K8sObject> kustomizations,
     KustomizeOutcome kustomizeOutcome,
     SortedMap<String, String> importedFiles,
-    ImportingBundles importingBundles) {
+    ImportingBundles importingBundles,
+    StrimziSiblings strimziSiblings) {
   private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
   /**
@@ -149,7 +152,8 @@ public record ManifestSet(
         kustomizations,
         kustomized,
         new TreeMap<>(),
-        ImportingBundles.NONE);
+        ImportingBundles.NONE,
+        StrimziSiblings.NONE);
   }
 
   /**
@@ -258,10 +262,11 @@ public record ManifestSet(
         kustomizations,
         buildResult,
         newSharedFiles,
-        importingBundles);
+        importingBundles,
+        strimziSiblings);
   }
 
-  ManifestSet withImportingBundles(ImportingBundles bundles) {
+  ManifestSet withSiblings(ImportingBundles bundles, StrimziSiblings strimziResources) {
     return new ManifestSet(
         directory,
         texts,
@@ -270,7 +275,8 @@ public record ManifestSet(
         kustomizations,
         kustomizeOutcome,
         importedFiles,
-        bundles);
+        bundles,
+        strimziResources);
   }
 
   private static void classifyDocument(

@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,8 +34,8 @@ import java.util.function.Predicate;
  *
  * <p>A bundle with pods receives the objects that its pods reference by name, from the nearest
  * directory. It also receives objects that select its pods, from parent directories and directories
- * without pods, and the Flux and Argo CD objects that apply its directory. A bundle's own
- * definition always wins. This class is thread-safe.
+ * without pods. Every bundle receives the Flux and Argo CD objects that apply its directory. A
+ * bundle's own definition always wins. This class is thread-safe.
  */
 public final class SiblingBundles {
   /** The maximum number of bytes to search. Files beyond this limit are not searched. */
@@ -76,6 +77,7 @@ public final class SiblingBundles {
   private final Map<String, List<ManifestSource>> mentioning = new ConcurrentHashMap<>();
   private final AtomicInteger reads = new AtomicInteger();
   private List<GitOpsDeployer> deployers;
+  private StrimziIndex strimziIndex;
 
   /**
    * An object that another bundle may import.
@@ -126,9 +128,23 @@ public final class SiblingBundles {
 
   /** Returns the bundle extended with related objects from other directories. */
   public ManifestSet withRelatedObjects(ManifestSet set) {
-    return all.isEmpty()
-        ? set
-        : withImportedObjects(set).withImportingBundles(object -> findImporters(set, object));
+    if (all.isEmpty()) {
+      return set;
+    }
+    return withImportedObjects(set)
+        .withSiblings(
+            object -> findImporters(set, object), strimziIndex().siblingsOf(set.directory()));
+  }
+
+  private synchronized StrimziIndex strimziIndex() {
+    if (strimziIndex == null) {
+      strimziIndex = new StrimziIndex(all.stream()
+          .filter(source -> source.containsText(StrimziCluster.API_GROUP))
+          .limit(MAX_PARSED_BUNDLES)
+          .map(ManifestSource::parseAndCache)
+          .toList());
+    }
+    return strimziIndex;
   }
 
   /** Returns the nearest bundles that import an object of the given bundle. */
@@ -153,9 +169,20 @@ public final class SiblingBundles {
   }
 
   private ManifestSet withImportedObjects(ManifestSet set) {
+    Set<K8sObject> found = new LinkedHashSet<>(findObjectsForPods(set));
+    for (GitOpsDeployer deployer : deployers()) {
+      if (!set.texts().containsKey(deployer.object().file())
+          && deploysDirectory(deployer, set.directory())) {
+        found.add(deployer.object());
+      }
+    }
+    return found.isEmpty() ? set : set.withImportedObjects(found, sourceTextsOf(found));
+  }
+
+  private Set<K8sObject> findObjectsForPods(ManifestSet set) {
     List<Workload> workloads = set.workloads();
     if (workloads.isEmpty()) {
-      return set;
+      return Set.of();
     }
     Set<K8sObject> found = new LinkedHashSet<>();
     for (Workload workload : workloads) {
@@ -180,13 +207,7 @@ public final class SiblingBundles {
             cachedImportableObjects(withPods.get(directory)), set, workloads, most, found);
       }
     }
-    for (GitOpsDeployer deployer : deployers()) {
-      if (!set.texts().containsKey(deployer.object().file())
-          && deploysDirectory(deployer, set.directory())) {
-        found.add(deployer.object());
-      }
-    }
-    return found.isEmpty() ? set : set.withImportedObjects(found, sourceTextsOf(found));
+    return found;
   }
 
   private synchronized List<GitOpsDeployer> deployers() {
@@ -205,10 +226,13 @@ public final class SiblingBundles {
    * no manifests directly, Flux applies all directories below that path.
    */
   private boolean deploysDirectory(GitOpsDeployer deployer, String directory) {
+    if (deployer.isRecursive()) {
+      return selfAndAncestors(directory).stream().anyMatch(deployer::mayPointTo);
+    }
     if (directories.contains(deployer.path())) {
       return deployer.path().equals(GitOpsDeployer.normalizePath(directory));
     }
-    return deployer.object().hasKind("Kustomization") && !deployer.path().isEmpty()
+    return deployer.isFlux() && !deployer.path().isEmpty()
         ? selfAndAncestors(directory).stream().anyMatch(deployer::mayPointTo)
         : deployer.mayPointTo(directory);
   }
@@ -272,8 +296,13 @@ public final class SiblingBundles {
   }
 
   private static int commonPathLength(String file, String directory) {
-    String shared = directory;
-    while (!isBelow(FileNames.parentDirectory(file), shared)) {
+    return commonDirectoryLength(FileNames.parentDirectory(file), directory);
+  }
+
+  /** Returns the length of the path of the nearest common ancestor of two directories. */
+  static int commonDirectoryLength(String directory, String other) {
+    String shared = other;
+    while (!isBelow(directory, shared)) {
       shared = FileNames.parentDirectory(shared);
     }
     return shared.length();
@@ -296,7 +325,9 @@ public final class SiblingBundles {
           K8sObject object = part.object();
           if (object.hasKind(kind) && object.name().equals(name)) {
             found.add(object);
-          } else if (!ApiGroups.isBuiltIn(object.group()) && mentionsName(object, name)) {
+          } else if (!ApiGroups.isBuiltIn(object.group())
+              && !GitOpsDeployer.isGitOpsConfiguration(object)
+              && mentionsName(object, name)) {
             makers.add(object);
           }
         }

@@ -6,6 +6,9 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.shell.ShellText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -64,6 +67,26 @@ public final class KafkaNodeConfig {
     this.catalogue = catalogue;
     this.complete = complete;
     this.locationOfAbsent = locationOfAbsent;
+  }
+
+  /** Returns the configuration in the {@code config} map of a custom resource's spec. */
+  public static KafkaNodeConfig ofCustomResource(
+      YamlNode spec, OptionCatalogue catalogue, boolean complete) {
+    Map<String, NodeProperty> properties = new LinkedHashMap<>();
+    for (YamlMap.Entry entry : spec.entriesAt("config")) {
+      ShellText value = ShellText.of(entry.value().textAt());
+      properties.put(
+          entry.name(),
+          new NodeProperty(
+              entry.name(),
+              value,
+              value,
+              entry.keyLocation(),
+              entry.value().location(),
+              PropertyOrigin.FILE,
+              Optional.empty()));
+    }
+    return new KafkaNodeConfig(properties, catalogue, complete, spec.keyLocationOf("config"));
   }
 
   /**

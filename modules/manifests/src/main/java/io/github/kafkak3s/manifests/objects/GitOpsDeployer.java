@@ -2,9 +2,11 @@ package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,24 +18,109 @@ import java.util.stream.Stream;
  * @param overrides the settings that change the objects, by field name
  */
 public record GitOpsDeployer(K8sObject object, String path, Map<String, YamlMap.Entry> overrides) {
+  private static final Set<String> ARGO_CD_KINDS =
+      Set.of("Application", "ApplicationSet", "AppProject");
+
+  /**
+   * Returns whether an object only configures Argo CD or Flux. A HelmRelease does not count,
+   * because it installs a chart.
+   */
+  public static boolean isGitOpsConfiguration(K8sObject object) {
+    if (object.group().equals("argoproj.io")) {
+      return ARGO_CD_KINDS.contains(object.kind());
+    }
+    return object.group().endsWith(".toolkit.fluxcd.io") && !object.hasKind("HelmRelease");
+  }
 
   /**
    * Returns the deployers that an object defines. The list is empty unless the object is a Flux
-   * Kustomization or an Argo CD Application.
+   * Kustomization, or an Argo CD Application or ApplicationSet.
    */
   public static List<GitOpsDeployer> findAllIn(K8sObject object) {
     YamlNode node = object.node();
     if (object.hasKind("Kustomization") && object.group().equals("kustomize.toolkit.fluxcd.io")) {
       return List.of(of(object, node.textAt("spec", "path"), node.at("spec")));
     }
-    if (!object.hasKind("Application") || !object.group().equals("argoproj.io")) {
-      return List.of();
+    List<GitOpsDeployer> deployers = new ArrayList<>();
+    for (YamlNode source : argoCdSources(object)) {
+      if (object.hasKind("ApplicationSet")) {
+        // The overrides of a template may hold placeholders, so they are not read.
+        generatedPaths(node, source).forEach(path -> deployers.add(of(object, path, null)));
+      } else if (source.at("path") != null) {
+        deployers.add(of(object, source.textAt("path"), source.at("kustomize")));
+      }
     }
-    return Stream.concat(
-            Stream.ofNullable(node.at("spec", "source")), node.itemsAt("spec", "sources").stream())
-        .filter(source -> source.at("path") != null)
-        .map(source -> of(object, source.textAt("path"), source.at("kustomize")))
+    return deployers;
+  }
+
+  /** Returns the path of an ApplicationSet's template, or the directories of its Git generators. */
+  private static List<String> generatedPaths(YamlNode applicationSet, YamlNode source) {
+    String path = source.textAt("path");
+    if (!path.contains("{{")) {
+      return path.isEmpty() ? List.of() : List.of(path);
+    }
+    return applicationSet.itemsAt("spec", "generators").stream()
+        .flatMap(generator -> generator.itemsAt("git", "directories").stream())
+        .filter(directory -> !directory.textAt("exclude").equals("true"))
+        .map(directory -> directory.textAt("path"))
         .toList();
+  }
+
+  /** Returns the spec of an Application or of an ApplicationSet's template. */
+  private static Optional<YamlNode> argoCdSpec(K8sObject object) {
+    if (!object.group().equals("argoproj.io")) {
+      return Optional.empty();
+    }
+    return switch (object.kind()) {
+      case "Application" -> Optional.ofNullable(object.node().at("spec"));
+      case "ApplicationSet" -> Optional.ofNullable(object.node().at("spec", "template", "spec"));
+      default -> Optional.empty();
+    };
+  }
+
+  private static List<YamlNode> argoCdSources(K8sObject object) {
+    return argoCdSpec(object).stream()
+        .flatMap(spec ->
+            Stream.concat(Stream.ofNullable(spec.at("source")), spec.itemsAt("sources").stream()))
+        .toList();
+  }
+
+  /**
+   * Returns whether an object makes Argo CD install a Helm chart that may be in the given
+   * namespace.
+   */
+  public static boolean mayInstallChartIn(String namespace, K8sObject object) {
+    return argoCdSources(object).stream().anyMatch(source -> source.at("chart") != null)
+        && K8sObject.mayBeSameNamespace(
+            namespace, argoCdSpec(object).orElseThrow().textAt("destination", "namespace"));
+  }
+
+  public boolean isFlux() {
+    return object.hasKind("Kustomization");
+  }
+
+  /** Returns whether Argo CD also applies the subdirectories of the path. */
+  public boolean isRecursive() {
+    return argoCdSources(object).stream()
+        .anyMatch(source -> normalizePath(source.textAt("path")).equals(path)
+            && source.textAt("directory", "recurse").equals("true"));
+  }
+
+  /**
+   * Returns whether an Argo CD sync option, such as {@code Replace=true}, is set for all objects.
+   */
+  public boolean hasSyncOption(String option) {
+    return argoCdSpec(object)
+        .filter(spec -> spec.textsAt("syncPolicy", "syncOptions").contains(option))
+        .isPresent();
+  }
+
+  /** Returns the namespace for objects that specify none, if the deployer sets one. */
+  public Optional<String> defaultNamespace() {
+    String namespace = argoCdSpec(object)
+        .map(spec -> spec.textAt("destination", "namespace"))
+        .orElseGet(() -> object.node().textAt("spec", "targetNamespace"));
+    return namespace.isEmpty() ? Optional.empty() : Optional.of(namespace);
   }
 
   private static GitOpsDeployer of(K8sObject object, String path, YamlNode overrides) {
@@ -54,6 +141,9 @@ public record GitOpsDeployer(K8sObject object, String path, Map<String, YamlMap.
    */
   public boolean mayPointTo(String directory) {
     String other = normalizePath(directory);
+    if (path.endsWith("/*")) {
+      other = other.replaceFirst("/[^/]*$", "/*");
+    }
     return path.equals(other)
         || !path.isEmpty()
             && !other.isEmpty()

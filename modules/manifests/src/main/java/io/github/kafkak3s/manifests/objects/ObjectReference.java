@@ -85,6 +85,17 @@ public record ObjectReference(
     return List.copyOf(references);
   }
 
+  /** Returns the objects that a container mounts or takes environment variables from. */
+  public static List<ObjectReference> findUsedBy(Container container, Workload workload) {
+    List<ObjectReference> references = new ArrayList<>();
+    Collector collector = new Collector(references);
+    for (Container.Mount mount : container.mounts()) {
+      workload.volume(mount.volume()).ifPresent(collector::addVolumeReferences);
+    }
+    collector.addContainerReferences(container);
+    return List.copyOf(references);
+  }
+
   private record Collector(List<ObjectReference> found) {
     void addPodReferences(YamlMap spec) {
       for (YamlNode secret : spec.itemsAt("imagePullSecrets")) {

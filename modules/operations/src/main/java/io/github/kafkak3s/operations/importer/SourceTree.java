@@ -8,6 +8,8 @@ import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziSiblings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +32,8 @@ public final class SourceTree {
       List<ManifestSet> directories, OptionCatalogues catalogues) {
     List<ManifestModel> withKafka = directories.stream()
         .map(set -> ManifestModel.of(set, LintContext.NONE, catalogues))
-        .filter(model -> !model.clusters().isEmpty() || StrimziClusters.hasKafka(model.set()))
+        .filter(model -> !model.clusters().isEmpty()
+            || model.set().objects().stream().anyMatch(StrimziCluster::isKafka))
         .toList();
     if (withKafka.size() == 1 && directories.size() > 1) {
       ManifestSet merged = merge(withKafka.get(0).set(), directories);
@@ -74,14 +77,17 @@ public final class SourceTree {
         clusterManifests.kustomizations(),
         clusterManifests.kustomizeOutcome(),
         clusterManifests.importedFiles(),
-        clusterManifests.importingBundles());
+        clusterManifests.importingBundles(),
+        StrimziSiblings.NONE);
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
   private static List<String> describeUnreadInput(
       ManifestSet imported, List<ManifestSet> directories) {
-    Set<SourceLocation> read =
-        imported.objects().stream().map(K8sObject::location).collect(Collectors.toSet());
+    Set<SourceLocation> read = Stream.concat(
+            imported.objects().stream(), imported.strimziSiblings().members().stream())
+        .map(K8sObject::location)
+        .collect(Collectors.toSet());
     Set<String> files = new TreeSet<>();
     for (ManifestSet set : directories) {
       set.objectsIncludingUnlisted().stream()

@@ -5,30 +5,26 @@ import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziPool;
+import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Stream;
 
-/**
- * Reads Strimzi clusters: a {@code Kafka} resource with its node pools, topics and users. Supports
- * the API versions v1 and v1beta2.
- */
+/** Converts Strimzi clusters to the form of kafka.yaml, and records the fields that it uses. */
 final class StrimziClusters {
-  private static final String API_GROUP = "kafka.strimzi.io";
-  private static final String CLUSTER_LABEL = "strimzi.io/cluster";
   private static final String NEXT_NODE_IDS_ANNOTATION = "strimzi.io/next-node-ids";
   private static final List<String> SPEC = List.of("spec");
 
@@ -46,34 +42,25 @@ final class StrimziClusters {
   private static final String DEFAULT_OPERATOR_FIELDS =
       "entityOperator={} entityOperator/(topic|user)Operator={}";
 
-  private final ManifestSet set;
+  private final StrimziCluster cluster;
   private final K8sObject kafka;
   private final YamlNode spec;
   private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
   private final SourceInventory inventory;
   private final ConsumedFields source;
 
-  private StrimziClusters(ManifestSet set, K8sObject kafka) {
-    this.set = set;
-    this.kafka = kafka;
-    this.spec = kafka.node().at("spec", "kafka");
+  private StrimziClusters(ManifestSet set, StrimziCluster cluster) {
+    this.cluster = cluster;
+    this.kafka = cluster.kafka();
+    this.spec = cluster.spec();
     this.inventory = new SourceInventory(set, kafka.namespace());
     this.source = inventory.fields();
   }
 
-  static boolean hasKafka(ManifestSet set) {
-    return findKafkaResources(set).findAny().isPresent();
-  }
-
-  private static Stream<K8sObject> findKafkaResources(ManifestSet set) {
-    return set.ofKind("Kafka").stream()
-        .filter(kafka -> kafka.group().equals(API_GROUP))
-        .filter(kafka -> kafka.node().at("spec", "kafka") instanceof YamlMap);
-  }
-
   static List<ImportedCluster> readClusters(ManifestSet set) {
-    return findKafkaResources(set)
-        .map(kafka -> new StrimziClusters(set, kafka).readCluster())
+    return StrimziCluster.findAllIn(set.objects()).stream()
+        .map(cluster -> cluster.withMembersFrom(set.strimziSiblings().members()))
+        .map(cluster -> new StrimziClusters(set, cluster).readCluster())
         .filter(cluster -> !cluster.nodes().isEmpty())
         .toList();
   }
@@ -95,7 +82,7 @@ final class StrimziClusters {
         kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
     List<ImportedNode> nodes = readNodes();
     YamlNode authorization = spec.at("authorization");
-    List<K8sObject> declared = objectsLabeledForCluster("KafkaUser");
+    List<K8sObject> declared = cluster.users();
     StrimziListeners read = new StrimziListeners(source, nodes, this::addComment);
     List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         read.read(spec),
@@ -169,26 +156,24 @@ final class StrimziClusters {
 
   private List<ImportedNode> readNodes() {
     Map<String, String> options = source.consumeStringMap(spec, "config");
-    List<K8sObject> pools = objectsLabeledForCluster("KafkaNodePool");
+    List<StrimziPool> pools = cluster.nodePools();
     List<ImportedNode> nodes = new ArrayList<>();
     if (pools.isEmpty()) {
       addComment(
-          kafka.node().at("spec", "zookeeper") == null
+          !cluster.usesZooKeeper()
               ? "The manifests have no KafkaNodePool for this cluster. Check and correct the"
                   + " replicas and the storage."
               : "The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its"
                   + " brokers are also controllers"
                   + " (KK3019).",
           List.of("spec", "nodePools"));
-      addPoolNodes(kafka.name(), spec, index -> index, options, nodes);
+      addPoolNodes(cluster.inlinePool(), index -> index, options, nodes);
     }
     for (int i = 0; i < pools.size(); i++) {
-      K8sObject pool = pools.get(i);
-      if (pool.node().at("spec") instanceof YamlMap fields) {
-        addPoolNodes(pool.name(), fields, nodeIdMapping(pool, i * IDS_PER_POOL), options, nodes);
-        inventory.markReplaced(pool);
-        source.consume(pool.node(), "metadata", "annotations", NEXT_NODE_IDS_ANNOTATION);
-      }
+      K8sObject pool = pools.get(i).object();
+      addPoolNodes(pools.get(i), nodeIdMapping(pool, i * IDS_PER_POOL), options, nodes);
+      inventory.markReplaced(pool);
+      source.consume(pool.node(), "metadata", "annotations", NEXT_NODE_IDS_ANNOTATION);
     }
     return nodes;
   }
@@ -212,18 +197,16 @@ final class StrimziClusters {
   }
 
   private void addPoolNodes(
-      String workloadName,
-      YamlNode pool,
+      StrimziPool nodePool,
       IntUnaryOperator ids,
       Map<String, String> options,
       List<ImportedNode> nodes) {
-    List<String> named = pool.itemsAt("roles").stream().map(source::consumeText).toList();
-    Set<Role> roles = new LinkedHashSet<>();
-    for (Role role : Role.values()) {
-      if (named.isEmpty() || named.contains(role.configValue())) {
-        roles.add(role);
-      }
-    }
+    YamlNode pool = nodePool.spec();
+    source.consumeMatching(pool, "replicas roles storage/type");
+    // The brokers of a cluster without node pools become combined nodes.
+    Set<Role> roles = nodePool.isInline() || nodePool.roles().isEmpty()
+        ? EnumSet.allOf(Role.class)
+        : nodePool.roles();
     YamlNode resources = pool.at("resources") == null ? spec : pool;
     String heap = source.consumeText(pool, "jvmOptions", "-Xmx");
     String heapOfAll = source.consumeText(spec, "jvmOptions", "-Xmx");
@@ -232,7 +215,7 @@ final class StrimziClusters {
     }
     PoolProperties shape = new PoolProperties(
         roles,
-        readDisk(pool, pool == spec ? "" : "kafka-log<id>"),
+        readDisk(nodePool, nodePool.isInline() ? "" : "kafka-log<id>"),
         Map.of(
             "requests", source.consumeStringMap(resources, "resources", "requests"),
             "limits", source.consumeStringMap(resources, "resources", "limits")),
@@ -240,9 +223,10 @@ final class StrimziClusters {
         "",
         PodFields.copyFrom(pool.at("template", "pod")));
     shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));
-    int replicas = Digits.parseOrMinusOne(source.consumeText(pool, "replicas"), 4);
+    int replicas = nodePool.replicas().orElse(0);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
-      nodes.add(new ImportedNode(workloadName, ids.applyAsInt(i), shape, options, Set.of()));
+      nodes.add(
+          new ImportedNode(nodePool.object().name(), ids.applyAsInt(i), shape, options, Set.of()));
     }
   }
 
@@ -251,13 +235,9 @@ final class StrimziClusters {
    *
    * @param logDir the directory that Strimzi creates on each volume; empty for a ZooKeeper cluster
    */
-  private Disk readDisk(YamlNode pool, String logDir) {
-    YamlNode storage = pool.at("storage");
-    List<YamlNode> volumes = storage == null
-        ? List.of()
-        : source.consumeText(storage, "type").equals("jbod")
-            ? storage.itemsAt("volumes")
-            : List.of(storage);
+  private Disk readDisk(StrimziPool pool, String logDir) {
+    List<YamlNode> volumes =
+        pool.volumes().stream().map(StrimziPool.Volume::node).toList();
     for (int i = 0; i < volumes.size(); i++) {
       source.consumeMatching(
           volumes.get(i), "id=" + i + " class type=persistent-claim deleteClaim=false");
@@ -267,7 +247,7 @@ final class StrimziClusters {
     volumes.stream()
         .limit(1)
         .forEach(first -> source.consumeMatching(first, "kraftMetadata=shared"));
-    if (volumes.isEmpty() || !volumes.get(0).textAt("type").equals("persistent-claim")) {
+    if (volumes.isEmpty() || !pool.volumes().get(0).isPersistent()) {
       return Disk.notReusable("The records were not on a PersistentVolume (KK6008)");
     }
     return Disk.of(
@@ -279,39 +259,22 @@ final class StrimziClusters {
 
   private Map<String, Map<String, Object>> readTopics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
-    for (K8sObject object : objectsLabeledForCluster("KafkaTopic")) {
-      Map<String, Object> topic = new LinkedHashMap<>();
-      copyTopicField(object.node(), "partitions", "partitions", topic);
-      copyTopicField(object.node(), "replicas", "replicationFactor", topic);
-      Map<String, Object> config = new LinkedHashMap<>();
-      source
-          .consumeStringMap(object.node(), "spec", "config")
-          .forEach((name, value) -> config.put(name, KafkaYamlComposer.parseScalar(value)));
-      if (!config.isEmpty()) {
-        topic.put("config", config);
+    for (StrimziTopic topic : cluster.topics()) {
+      if (topics.putIfAbsent(topic.name(), TopicImporter.toFields(topic.toDeclaredTopic()))
+          != null) {
+        continue;
       }
-      String written = source.consumeText(object.node(), "spec", "topicName");
-      String name = written.isEmpty() ? object.name() : written;
-      if (topics.putIfAbsent(name, topic) == null) {
-        inventory.markReplaced(object);
+      inventory.markReplaced(topic.object());
+      source.consumeMatching(topic.object().node(), "spec/(topicName|partitions|replicas|config)");
+      for (String field : List.of("partitions", "replicas")) {
+        if (topic.hasUnreadableCount(field)) {
+          addComment(
+              "Left out: spec.%s of %s, which is not a number."
+                  .formatted(field, topic.object().displayName()),
+              List.of("spec", "topics", topic.name()));
+        }
       }
     }
     return topics;
-  }
-
-  private void copyTopicField(YamlNode topic, String from, String to, Map<String, Object> fields) {
-    String value = source.consumeText(topic, "spec", from);
-    if (!value.isEmpty()) {
-      fields.put(to, KafkaYamlComposer.parseScalar(value));
-    }
-  }
-
-  /** Returns the objects of a kind whose {@code strimzi.io/cluster} label names this cluster. */
-  private List<K8sObject> objectsLabeledForCluster(String kind) {
-    return set.ofKind(kind).stream()
-        .filter(object -> object.group().equals(API_GROUP)
-            && kafka.name().equals(object.labels().get(CLUSTER_LABEL))
-            && K8sObject.mayBeSameNamespace(object.namespace(), kafka.namespace()))
-        .toList();
   }
 }

@@ -5,18 +5,14 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -29,25 +25,6 @@ final class TopicImporter {
    * comma-separated {@code name:partitions:replicas[:cleanup.policy]} entries.
    */
   static final String CREATE_TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS";
-
-  /**
-   * Matches a {@code kafka-topics} option with its value, or an unknown part in the form of
-   * {@link ShellText#raw}.
-   */
-  private static final Pattern TOPICS_TOOL_ARGUMENT =
-      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|\0");
-
-  private static final Pattern CONFIG_ASSIGNMENT =
-      Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$\0]{1,200}+)(?![<$\0]).*");
-
-  private static final Set<String> IGNORED_FLAGS = Set.of("--create", "--if-not-exists");
-
-  /**
-   * The {@code kafka-topics} options that select the cluster or name the topic, as opposed to
-   * options that configure the topic.
-   */
-  private static final Set<String> SELECTOR_OPTIONS =
-      Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
 
   /** The commands that change topics or settings in ways that are not imported. */
   private static final List<String> UNSUPPORTED_COMMANDS = List.of(
@@ -92,7 +69,7 @@ final class TopicImporter {
     return targets.size() == 1
         ? targets.contains(cluster)
         : bundle.clusters().size() == 1
-            || K8sObject.mayBeSameNamespace(call.object().namespace(), cluster.namespace());
+            || K8sObject.mayBeSameNamespace(call.topic().object().namespace(), cluster.namespace());
   }
 
   private void reportUnsupportedCommands(ManifestModel bundle, Workload workload) {
@@ -127,50 +104,34 @@ final class TopicImporter {
   }
 
   private void addTopicFromCommand(TopicCreateCommand call) {
-    if (call.topic().isEmpty()) {
+    DeclaredTopic topic = call.topic();
+    if (topic.name().isEmpty()) {
       remarks.accept(
-          "A script creates topics whose names are not known: " + call.location() + ".",
+          "A script creates topics whose names are not known: " + topic.location() + ".",
           List.of("spec"));
       return;
     }
-    Map<String, Object> config = new LinkedHashMap<>();
-    Set<String> unknown = new LinkedHashSet<>();
-    String line = call.commandLine().raw();
-    Matcher argument = TOPICS_TOOL_ARGUMENT.matcher(line);
-    argument.region(Math.max(0, line.indexOf("kafka-topics")), line.length());
-    while (argument.find()) {
-      String option = Objects.toString(argument.group(1), "further arguments");
-      String value = Objects.toString(argument.group(2), "");
-      Matcher setting = CONFIG_ASSIGNMENT.matcher(value);
-      if (option.equals("--config") && setting.matches()) {
-        config.put(setting.group(1), KafkaYamlComposer.parseScalar(setting.group(2)));
-      } else if (IGNORED_FLAGS.contains(option) && !ShellText.isKnown(value)) {
-        unknown.add("further arguments");
-      } else if (!isOptionImported(option, call)) {
-        unknown.add(option);
-      }
-    }
-    Map<String, Object> topic = new LinkedHashMap<>();
-    call.partitions().ifPresent(partitions -> topic.put("partitions", partitions));
-    call.replicationFactor().ifPresent(factor -> topic.put("replicationFactor", factor));
-    if (!config.isEmpty()) {
-      topic.put("config", config);
-    }
-    addTopicIfAbsent(call.topic().get(), topic);
-    if (!unknown.isEmpty()) {
+    String name = topic.name().get();
+    addTopicIfAbsent(name, toFields(topic));
+    if (!call.unevaluatedOptions().isEmpty()) {
       remarks.accept(
           "Could not evaluate %s of the topic %s (%s). Compare the script with this file manually."
-              .formatted(String.join(", ", unknown), call.topic().get(), call.location()),
-          List.of("spec", "topics", call.topic().get()));
+              .formatted(String.join(", ", call.unevaluatedOptions()), name, topic.location()),
+          List.of("spec", "topics", name));
     }
   }
 
-  private static boolean isOptionImported(String option, TopicCreateCommand call) {
-    return switch (option) {
-      case "--partitions" -> call.partitions().isPresent();
-      case "--replication-factor" -> call.replicationFactor().isPresent();
-      default -> IGNORED_FLAGS.contains(option) || SELECTOR_OPTIONS.contains(option);
-    };
+  /** Returns a topic in kafka.yaml form. */
+  static Map<String, Object> toFields(DeclaredTopic topic) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    topic.partitions().ifPresent(partitions -> fields.put("partitions", partitions));
+    topic.replicationFactor().ifPresent(factor -> fields.put("replicationFactor", factor));
+    Map<String, Object> config = new LinkedHashMap<>();
+    topic.config().forEach((name, value) -> config.put(name, KafkaYamlComposer.parseScalar(value)));
+    if (!config.isEmpty()) {
+      fields.put("config", config);
+    }
+    return fields;
   }
 
   /** Adds a topic unless it is already declared. The first definition wins, as it does in Kafka. */

@@ -2,10 +2,15 @@ package io.github.kafkak3s.lint.rules.gitops;
 
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** KK9003: reports a ConfigMap that can change without restarting the Kafka pods. */
 public final class ConfigChangeWithoutRollout implements WorkloadRule {
@@ -27,7 +32,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
         || hasChecksumAnnotation(workload)) {
       return;
     }
-    for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
+    for (ObjectReference reference : referencesReadAtStartup(workload, reporter.bundle())) {
       if (reference.kind().equals("ConfigMap")) {
         reporter
             .bundle()
@@ -37,6 +42,19 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
             .ifPresent(configMap -> report(workload, configMap, reporter));
       }
     }
+  }
+
+  /**
+   * Returns the references of Kafka's container, and of the init containers that prepare its files.
+   */
+  private static List<ObjectReference> referencesReadAtStartup(
+      Workload workload, ManifestModel bundle) {
+    Stream<Container> kafka = bundle.nodesOf(workload).stream().map(KafkaNode::container);
+    Stream<Container> init = workload.initContainers().stream().filter(each -> !each.isSidecar());
+    return Stream.concat(kafka, init)
+        .distinct()
+        .flatMap(container -> ObjectReference.findUsedBy(container, workload).stream())
+        .toList();
   }
 
   private static void report(Workload workload, K8sObject configMap, Reporter reporter) {

@@ -6,7 +6,9 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.List;
 
 /**
  * KK9019: reports objects that are too large for client-side apply. Argo CD and kubectl copy each
@@ -15,12 +17,16 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
  */
 public final class TooLargeToApply implements LintRule {
   private static final int MAX_BYTES = 256 * 1024;
+  private static final String SERVER_SIDE_APPLY = "ServerSideApply=true";
+  private static final String REPLACE = "Replace=true";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject object : bundle.set().objects()) {
-      if (!object.hasSyncOption("ServerSideApply=true")
-          && addJsonSize(object.node(), 0) > MAX_BYTES) {
+      // An imported object is checked in its own directory, which may have another deployer.
+      if (addJsonSize(object.node(), 0) > MAX_BYTES
+          && !bundle.set().isImported(object)
+          && mayUseClientSideApply(object, bundle.set().deployers())) {
         reporter
             .at(object, object.location(), object.quotedName() + " is larger than 256 KiB")
             .consequence(
@@ -29,6 +35,23 @@ public final class TooLargeToApply implements LintRule {
                 "split the object into several smaller ones, or apply it with kubectl apply --server-side");
       }
     }
+  }
+
+  private static boolean mayUseClientSideApply(K8sObject object, List<GitOpsDeployer> deployers) {
+    if (object.hasSyncOption(SERVER_SIDE_APPLY) || object.hasSyncOption(REPLACE)) {
+      return false;
+    }
+    return deployers.isEmpty()
+        || deployers.stream().anyMatch(deployer -> usesClientSideApply(deployer, object));
+  }
+
+  private static boolean usesClientSideApply(GitOpsDeployer deployer, K8sObject object) {
+    // Flux always uses server-side apply.
+    if (deployer.isFlux() || deployer.hasSyncOption(REPLACE)) {
+      return false;
+    }
+    return !deployer.hasSyncOption(SERVER_SIDE_APPLY)
+        || object.hasSyncOption("ServerSideApply=false");
   }
 
   /**

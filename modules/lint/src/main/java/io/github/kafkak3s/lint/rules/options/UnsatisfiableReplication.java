@@ -2,16 +2,22 @@ package io.github.kafkak3s.lint.rules.options;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +51,19 @@ public final class UnsatisfiableReplication implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     Optional<Integer> brokers = cluster.maxBrokers();
     if (brokers.isPresent() && !cluster.brokers().isEmpty()) {
-      checkReplicationFactorProperties(cluster, brokers.get(), reporter);
+      Map<String, NodeProperty> tooMany = findFactorsAbove(
+          brokers.get(),
+          cluster.brokers().stream().map(KafkaNode::declaredConfig).toList(),
+          cluster.oldestRelease());
+      if (!tooMany.isEmpty()) {
+        reportFactors(
+                tooMany,
+                cluster.brokers().get(0).workload().replicasLocation(),
+                describeBrokerCount(cluster, brokers.get()),
+                reporter)
+            .help("set %s to %s, or add brokers that each have their own node id"
+                .formatted(String.join(" and ", tooMany.keySet()), brokers.get()));
+      }
       TieredStorageCheck.checkBrokerCount(cluster, brokers.get(), reporter);
       // Check scripts only if the bundle has a single cluster. Otherwise it is unknown which
       // cluster a script connects to.
@@ -55,20 +73,52 @@ public final class UnsatisfiableReplication implements ClusterRule {
     }
   }
 
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    int brokers = cluster.count(Role.BROKER);
+    if (!cluster.hasAllPools() || brokers == 0) {
+      return;
+    }
+    KafkaNodeConfig config = cluster.config();
+    Map<String, NodeProperty> tooMany =
+        findFactorsAbove(brokers, List.of(config), config.catalogue().release());
+    if (!tooMany.isEmpty()) {
+      reportFactors(
+              tooMany, config.locationForMissingProperty(), describeBrokerCount(brokers), reporter)
+          .help("set %s to %s in spec.kafka.config, or add brokers"
+              .formatted(String.join(" and ", tooMany.keySet()), brokers));
+    }
+    for (DeclaredTopic topic : cluster.topics()) {
+      long replicas = topic.replicationFactor().orElse(0L);
+      if (replicas > brokers) {
+        reporter
+            .at(
+                topic.object(),
+                topic.location(),
+                "%s has %s replicas, but the %s"
+                    .formatted(topic.object().quotedName(), replicas, describeBrokerCount(brokers)))
+            .consequence(
+                "the Topic Operator cannot create the topic (InvalidReplicationFactorException)")
+            .help("set spec.replicas to %s, or add brokers".formatted(brokers));
+      }
+    }
+  }
+
   private static void checkTopicCreationCalls(
       ManifestModel bundle, KafkaCluster cluster, int brokers, Reporter reporter) {
     for (TopicCreateCommand call : bundle.topicCalls()) {
-      if (call.replicationFactor().orElse(0L) > brokers
+      DeclaredTopic topic = call.topic();
+      if (topic.replicationFactor().orElse(0L) > brokers
           && !call.targetsOtherCluster(cluster, bundle)
-          && !hasFallback(call, bundle, brokers)) {
+          && !hasFallback(topic, bundle, brokers)) {
         reporter
             .at(
-                call.object(),
-                call.location(),
+                topic.object(),
+                topic.location(),
                 "%s creates a topic with replication factor %s, but the %s"
                     .formatted(
-                        call.object().quotedName(),
-                        call.replicationFactor().get(),
+                        topic.object().quotedName(),
+                        topic.replicationFactor().get(),
                         describeBrokerCount(cluster, brokers)))
             .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "
                 + "is not created")
@@ -81,40 +131,44 @@ public final class UnsatisfiableReplication implements ClusterRule {
    * Returns whether another branch of the script creates the topic with a replication factor that
    * does not exceed the number of brokers.
    */
-  private static boolean hasFallback(TopicCreateCommand call, ManifestModel bundle, int brokers) {
-    return bundle.topicCalls().stream()
+  private static boolean hasFallback(DeclaredTopic topic, ManifestModel bundle, int brokers) {
+    return bundle.scriptedTopics().stream()
         .filter(other ->
-            other.replicationFactor().orElse(0L) <= brokers && other.object() == call.object())
-        .anyMatch(other -> other.topic().isPresent() && other.topic().equals(call.topic()));
+            other.replicationFactor().orElse(0L) <= brokers && other.object() == topic.object())
+        .anyMatch(other -> other.name().isPresent() && other.name().equals(topic.name()));
   }
 
-  private static void checkReplicationFactorProperties(
-      KafkaCluster cluster, int brokers, Reporter reporter) {
+  private static Map<String, NodeProperty> findFactorsAbove(
+      int brokers, List<KafkaNodeConfig> configs, KafkaRelease release) {
     Map<String, NodeProperty> tooMany = new LinkedHashMap<>();
     for (String factor : REPLICATION_FACTOR_PROPERTIES) {
-      for (KafkaNode broker : cluster.brokers()) {
-        NodeProperty option = broker.declaredConfig().findOrDefault(factor).orElse(null);
+      for (KafkaNodeConfig config : configs) {
+        NodeProperty option = config.findOrDefault(factor).orElse(null);
         if (option != null
-            && broker.declaredConfig().longValue(factor).orElse(0L) > brokers
+            && config.longValue(factor).orElse(0L) > brokers
             && (!factor.equals(SHARE_STATE_REPLICATION_FACTOR)
                 || option.isExplicit()
-                || cluster.oldestRelease().isAtLeast(Threshold.SHARE_GROUPS_BY_DEFAULT))) {
+                || release.isAtLeast(Threshold.SHARE_GROUPS_BY_DEFAULT))) {
           tooMany.putIfAbsent(factor, option);
         }
       }
     }
-    if (tooMany.isEmpty()) {
-      return;
-    }
+    return tooMany;
+  }
+
+  /** Reports replication factors that exceed the broker count. The caller adds the help. */
+  private static Reporter.FindingBuilder reportFactors(
+      Map<String, NodeProperty> tooMany,
+      SourceLocation location,
+      String brokerCount,
+      Reporter reporter) {
     String factors = tooMany.values().stream()
         .map(ReplicaCounts::describeSetting)
         .collect(Collectors.collectingAndThen(Collectors.toList(), Texts::joinWithAnd));
     boolean isOnDemand =
         CONSEQUENCE_BY_OPTIONAL_TOPIC_PROPERTY.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
-        .at(
-            cluster.brokers().get(0).workload().replicasLocation(),
-            "%s, but the %s".formatted(factors, describeBrokerCount(cluster, brokers)))
+        .at(location, "%s, but the %s".formatted(factors, brokerCount))
         .consequence(
             isOnDemand
                 ? tooMany.keySet().stream()
@@ -123,9 +177,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 : "Kafka cannot create topics with this replication factor (InvalidReplicationFactorException)"
                     + (tooMany.containsKey(OFFSETS_REPLICATION_FACTOR)
                         ? ". Without the offsets topic, consumers receive no records and see no error"
-                        : ""))
-        .help("set %s to %s, or add brokers that each have their own node id"
-            .formatted(String.join(" and ", tooMany.keySet()), brokers));
+                        : ""));
     for (NodeProperty option : tooMany.values()) {
       if (option.isExplicit()) {
         report.related(option.keyLocation(), option.name() + " is set here");
@@ -134,6 +186,11 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (isOnDemand && tooMany.values().stream().noneMatch(NodeProperty::isExplicit)) {
       report.severity(WARNING);
     }
+    return report;
+  }
+
+  private static String describeBrokerCount(int brokers) {
+    return brokers == 1 ? "cluster has one broker" : "cluster has " + brokers + " brokers";
   }
 
   private static String describeBrokerCount(KafkaCluster cluster, int brokers) {
@@ -142,7 +199,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
     }
     int pods = cluster.brokers().size();
     if (pods == brokers) {
-      return pods == 1 ? "cluster has one broker" : "cluster has " + pods + " brokers";
+      return describeBrokerCount(pods);
     }
     return pods + " pods have only " + brokers + " distinct node " + (brokers == 1 ? "id" : "ids");
   }

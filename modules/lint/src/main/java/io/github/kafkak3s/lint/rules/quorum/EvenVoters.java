@@ -1,11 +1,16 @@
 package io.github.kafkak3s.lint.rules.quorum;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.Voters;
+import io.github.kafkak3s.manifests.strimzi.StrimziPool;
+import java.util.Collections;
+import java.util.Comparator;
 
 /** KK2106: reports a quorum with an even number of voters. */
 public final class EvenVoters implements ClusterRule {
@@ -18,6 +23,20 @@ public final class EvenVoters implements ClusterRule {
       KafkaNode first = cluster.controllers().get(0);
       report(
           reporter, first.workload().replicasLocation(), cluster.controllers().size());
+    }
+  }
+
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    if (cluster.hasAllPools() && cluster.count(Role.CONTROLLER) > 0) {
+      // Choose the same pool in every directory, so that only its own directory reports it.
+      StrimziPool pool = Collections.min(
+          cluster.poolsWith(Role.CONTROLLER),
+          Comparator.comparing(each -> each.object().name()));
+      report(
+          reporter.forObject(pool.object()),
+          pool.replicasLocation(),
+          cluster.count(Role.CONTROLLER));
     }
   }
 

@@ -2,7 +2,6 @@ package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -13,6 +12,7 @@ import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,15 +21,9 @@ import java.util.Set;
 
 /** KK1015: reports each part of the bundle that the rules cannot check. */
 public final class NotUnderstood implements LintRule {
-  /** Argo CD kinds that only refer to other manifests. */
-  private static final Set<String> ARGO_CD_REFERENCE_KINDS =
-      Set.of("Application", "ApplicationSet", "AppProject");
-
   private static final String KAFKA = "kafka";
   private static final String LINT_BUILD_OUTPUT_HELP =
       "run the lint goal on the output of kubectl kustomize";
-  private static final Set<String> FLUX_REFERENCE_KINDS =
-      Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
   /**
    * Reports the parts of the bundle that cannot be checked. A finding is a warning if an entire
@@ -41,7 +35,7 @@ public final class NotUnderstood implements LintRule {
     Set<SourceLocation> reported = new HashSet<>();
     Set<K8sObject> unchecked = UncheckedBrokerCheck.report(bundle, reporter, reported);
     for (K8sObject object : bundle.set().objects()) {
-      if (mayCreateUncheckedPods(object) && !unchecked.contains(object)) {
+      if (OperatorCreatedObjects.mayCreatePods(object, bundle) && !unchecked.contains(object)) {
         reported.add(object.location());
         unseen
             .computeIfAbsent(object.group(), group -> new LinkedHashMap<>())
@@ -85,6 +79,10 @@ public final class NotUnderstood implements LintRule {
    */
   private static void reportCustomResources(
       String group, Map<String, K8sObject> kinds, Reporter reporter) {
+    if (group.equals(StrimziCluster.API_GROUP) && StrimziCoverage.appliesTo(reporter.bundle())) {
+      StrimziCoverage.report(kinds.values().iterator().next(), reporter);
+      return;
+    }
     Reporter.FindingBuilder report = reporter
         .at(
             kinds.values().iterator().next().location(),
@@ -98,10 +96,7 @@ public final class NotUnderstood implements LintRule {
           .severity(Severity.WARNING)
           .consequence(
               "lint does not check this Kafka cluster at all, because an operator creates its pods")
-          .help(
-              group.equals("kafka.strimzi.io")
-                  ? "convert these resources to a kafka.yaml with mvn kafka-k3s:init. Then run the lint goal on that file"
-                  : "run the lint goal on the objects that the operator has created");
+          .help("run the lint goal on the objects that the operator has created");
     }
   }
 
@@ -163,13 +158,5 @@ public final class NotUnderstood implements LintRule {
         FileNames.isKustomization(unknown.location().file())
             ? LINT_BUILD_OUTPUT_HELP
             : "review this part of the manifests yourself");
-  }
-
-  private static boolean mayCreateUncheckedPods(K8sObject object) {
-    String group = object.group();
-    return !ApiGroups.isBuiltIn(group)
-        && !ApiGroups.makesNoPods(group)
-        && !FLUX_REFERENCE_KINDS.contains(group)
-        && !ARGO_CD_REFERENCE_KINDS.contains(object.kind());
   }
 }

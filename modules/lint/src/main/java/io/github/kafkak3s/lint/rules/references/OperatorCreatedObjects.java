@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,7 +22,7 @@ final class OperatorCreatedObjects {
   static Set<String> possibleNames(ManifestModel bundle) {
     Set<String> texts = new HashSet<>();
     for (K8sObject object : bundle.set().objects()) {
-      if (!ApiGroups.isBuiltIn(object.group())) {
+      if (isOperatorResource(object, bundle)) {
         for (YamlScalar scalar : object.node().scalarsAt()) {
           texts.add(scalar.text());
         }
@@ -40,13 +41,29 @@ final class OperatorCreatedObjects {
   /** Returns whether the cluster may have pods that the bundle does not define. */
   static boolean mayCreatePods(Reporter reporter) {
     for (K8sObject object : reporter.bundle().set().objects()) {
-      String group = object.group();
       // Ignore KEDA objects other than ScaledJob, which is the only KEDA kind that creates pods.
-      boolean isScaling = group.equals("keda.sh") && !object.hasKind("ScaledJob");
-      if (!ApiGroups.isBuiltIn(group) && !ApiGroups.makesNoPods(group) && !isScaling) {
+      boolean isScaling = object.group().equals("keda.sh") && !object.hasKind("ScaledJob");
+      if (mayCreatePods(object, reporter.bundle()) && !isScaling) {
         return true;
       }
     }
     return !reporter.hasAllObjectsOfKind("Pod");
+  }
+
+  /** Returns whether an operator may create pods from an object. KK1015 reports such objects. */
+  static boolean mayCreatePods(K8sObject object, ManifestModel bundle) {
+    return isOperatorResource(object, bundle) && !ApiGroups.makesNoPods(object.group());
+  }
+
+  /**
+   * Returns whether an object is a custom resource that does more than point to other manifests.
+   */
+  private static boolean isOperatorResource(K8sObject object, ManifestModel bundle) {
+    if (GitOpsDeployer.isGitOpsConfiguration(object)) {
+      return bundle.workloads().stream()
+          .anyMatch(
+              workload -> GitOpsDeployer.mayInstallChartIn(workload.object().namespace(), object));
+    }
+    return !ApiGroups.isBuiltIn(object.group());
   }
 }

@@ -1,32 +1,27 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Fix;
-import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.Optional;
 
 /**
  * KK3505: checks the minimum ISR of the internal topics for offsets, transactions and share groups.
  */
-public final class InternalTopicMinIsr implements ClusterRule {
+public final class InternalTopicMinIsr implements BrokerSettingsRule {
   @Override
-  public void check(KafkaCluster cluster, Reporter reporter) {
+  public void checkSettings(BrokerSettings settings, Reporter reporter) {
     // Count one broker per pod, even if ids are duplicated. If the ids are unknown, assume there
     // are enough brokers.
-    int brokers = cluster.maxBrokers().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
-    for (KafkaNode broker : cluster.brokers()) {
-      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
-      boolean hasSlack =
-          ofDefault.isPresent() && ofDefault.get().minInSync() < ofDefault.get().replicas();
-      for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(broker.declaredConfig())) {
-        boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
-        boolean isChecked =
-            counts.isSetExplicitly() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
-        if (isChecked && hasNoSpareReplica(counts)) {
-          report(reporter, counts, isOffsets, cluster.brokers().size());
-        }
+    int brokers = settings.isCountKnown() ? settings.brokers() : Integer.MAX_VALUE;
+    Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(settings.config());
+    boolean hasSlack =
+        ofDefault.isPresent() && ofDefault.get().minInSync() < ofDefault.get().replicas();
+    for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(settings.config())) {
+      boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
+      boolean isChecked =
+          counts.isSetExplicitly() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
+      if (isChecked && hasNoSpareReplica(counts)) {
+        report(reporter, counts, isOffsets, settings.brokers());
       }
     }
   }

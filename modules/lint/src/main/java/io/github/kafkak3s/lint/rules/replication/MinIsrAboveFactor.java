@@ -1,38 +1,30 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import java.util.Optional;
 
 /**
  * KK3502: reports a {@code min.insync.replicas} above the replication factor. Kafka caps it at the
  * replication factor.
  */
-public final class MinIsrAboveFactor implements ClusterRule {
+public final class MinIsrAboveFactor implements BrokerSettingsRule {
   @Override
-  public void check(KafkaCluster cluster, Reporter reporter) {
-    boolean isOne = cluster.brokers().size() == 1;
-    for (KafkaNode broker : cluster.brokers()) {
-      // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
-      // because KK3503 reports that case.
-      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declaredConfig());
-      if (counts.isPresent() && (counts.get().factor().isExplicit() || isOne)) {
-        checkReplicaCounts(counts.get(), broker, cluster.brokers().size(), reporter);
-      }
-    }
+  public void checkSettings(BrokerSettings settings, Reporter reporter) {
+    // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
+    // because KK3503 reports that case.
+    ReplicaCounts.ofTopicDefaults(settings.config())
+        .filter(counts -> counts.factor().isExplicit() || settings.brokers() == 1)
+        .ifPresent(counts -> checkReplicaCounts(counts, settings, reporter));
   }
 
   private static void checkReplicaCounts(
-      ReplicaCounts counts, KafkaNode broker, int brokers, Reporter reporter) {
+      ReplicaCounts counts, BrokerSettings settings, Reporter reporter) {
     if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isExplicit()) {
       return;
     }
-    boolean isUnused = brokers > 1
+    boolean isUnused = settings.mayHaveMoreBrokersThan(1)
         && counts.replicas() == 1
-        && !reporter.bundle().usesDefaultReplicationFactor(broker);
+        && !settings.usesDefaultFactor();
     reporter
         .at(
             counts.minIsr().keyLocation(),
@@ -49,11 +41,13 @@ public final class MinIsrAboveFactor implements ClusterRule {
                     ? "by only one replica"
                     : "by %s replicas, and they fail while one of those replicas is down"
                         .formatted(counts.replicas())))
-        .help(
-            brokers > counts.minInSync()
-                ? "set default.replication.factor=" + (counts.minInSync() + 1)
-                : brokers > 1
-                    ? ReplicaCounts.replicationHelpText(brokers)
-                    : "set min.insync.replicas=1");
+        .help(helpText(counts, settings));
+  }
+
+  private static String helpText(ReplicaCounts counts, BrokerSettings settings) {
+    if (settings.mayHaveMoreBrokersThan(counts.minInSync())) {
+      return "set default.replication.factor=" + (counts.minInSync() + 1);
+    }
+    return settings.brokers() > 1 ? settings.replicationHelpText() : "set min.insync.replicas=1";
   }
 }

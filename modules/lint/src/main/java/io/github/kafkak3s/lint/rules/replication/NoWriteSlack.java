@@ -2,28 +2,96 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
-import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.Optional;
 
 /**
  * KK3501: reports replication settings with which {@code acks=all} fails as soon as one replica is
  * out of sync.
  */
-public final class NoWriteSlack implements LintRule {
+public final class NoWriteSlack implements BrokerSettingsRule {
+  static final String STRIMZI_REASSIGNMENT_NOTE =
+      ". To add replicas to an existing topic, enable Cruise Control or run kafka-reassign-partitions.sh";
+
+  private static final String TOPIC_CONSEQUENCE =
+      "every broker restart blocks acks=all writes to the topic";
+
+  /** The effective settings of a topic whose writes need every replica. */
+  private record BlockedTopic(long replicas, long minIsr) {
+    /**
+     * Returns empty if the topic has a spare replica, or if it only inherits the defaults, which
+     * are reported separately.
+     */
+    static Optional<BlockedTopic> of(DeclaredTopic topic, Optional<ReplicaCounts> inherited) {
+      if (topic.replicationFactor().isEmpty() && topic.minIsr().isEmpty()) {
+        return Optional.empty();
+      }
+      long replicas = topic
+          .replicationFactor()
+          .or(() -> inherited.map(ReplicaCounts::replicas))
+          .orElse(0L);
+      long minIsr =
+          topic.minIsr().or(() -> inherited.map(ReplicaCounts::minInSync)).orElse(0L);
+      return replicas > 1 && minIsr >= replicas
+          ? Optional.of(new BlockedTopic(replicas, minIsr))
+          : Optional.empty();
+    }
+  }
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     bundle.topicCalls().forEach(call -> checkCreatedTopic(call, bundle, reporter));
-    for (KafkaCluster cluster : bundle.clusters()) {
-      for (KafkaNode broker : cluster.brokers()) {
-        ReplicaCounts.ofTopicDefaults(broker.declaredConfig())
-            .ifPresent(counts -> checkReplicaCounts(counts, broker, cluster, reporter));
+    for (DeclaredTopic topic :
+        StrimziModel.checkableTopics(bundle.strimziResourcesWithoutCluster())) {
+      BlockedTopic.of(topic, Optional.empty())
+          .ifPresent(blocked -> reportKafkaTopic(topic, blocked, reporter));
+    }
+    BrokerSettingsRule.super.check(bundle, reporter);
+  }
+
+  @Override
+  public void checkSettings(BrokerSettings settings, Reporter reporter) {
+    ReplicaCounts.ofTopicDefaults(settings.config())
+        .ifPresent(counts -> checkReplicaCounts(counts, settings, reporter));
+  }
+
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    BrokerSettings settings = BrokerSettings.of(cluster);
+    checkSettings(settings, reporter);
+    Optional<ReplicaCounts> inherited = ReplicaCounts.ofTopicDefaults(cluster.config());
+    for (DeclaredTopic topic : cluster.topics()) {
+      Optional<BlockedTopic> blocked = BlockedTopic.of(topic, inherited);
+      if (blocked.isEmpty()) {
+        continue;
+      }
+      Reporter.FindingBuilder report = reportKafkaTopic(topic, blocked.get(), reporter);
+      if (topic.minIsr().isEmpty()) {
+        report.related(cluster.config().locationOf(ReplicaCounts.MIN_ISR), ReplicaCounts.MIN_ISR);
+      }
+      if (settings.brokers() > blocked.get().minIsr()) {
+        report.help(
+            "set spec.replicas to " + (blocked.get().minIsr() + 1) + STRIMZI_REASSIGNMENT_NOTE);
       }
     }
+  }
+
+  private static Reporter.FindingBuilder reportKafkaTopic(
+      DeclaredTopic topic, BlockedTopic blocked, Reporter reporter) {
+    return reporter
+        .at(
+            topic.object(),
+            topic.location(),
+            "%s has %s replicas, and min.insync.replicas is %s, so no replica may be down"
+                .formatted(topic.object().quotedName(), blocked.replicas(), blocked.minIsr()))
+        .consequence(TOPIC_CONSEQUENCE)
+        .help("set min.insync.replicas to %s in spec.config of the topic"
+            .formatted(blocked.replicas() - 1));
   }
 
   /**
@@ -33,23 +101,22 @@ public final class NoWriteSlack implements LintRule {
   private static void checkCreatedTopic(
       TopicCreateCommand call, ManifestModel bundle, Reporter reporter) {
     Optional<ReplicaCounts> inherited = findInheritedDefaults(call, bundle);
-    long replicas = call.replicationFactor()
-        .orElse(
-            call.minIsr().flatMap(own -> inherited.map(ReplicaCounts::replicas)).orElse(0L));
-    long minIsr = call.minIsr().orElse(inherited.map(ReplicaCounts::minInSync).orElse(0L));
-    if (replicas <= 1 || minIsr < replicas) {
+    Optional<BlockedTopic> blocked = BlockedTopic.of(call.topic(), inherited);
+    if (blocked.isEmpty()) {
       return;
     }
-    boolean isOwn = call.minIsr().isPresent();
+    long replicas = blocked.get().replicas();
+    long minIsr = blocked.get().minIsr();
+    boolean isOwn = call.topic().minIsr().isPresent();
     Reporter.FindingBuilder report = reporter
         .at(
-            call.location(),
+            call.topic().location(),
             isOwn
                 ? "a topic is created with min.insync.replicas=%s and only %s replicas, so no replica may be down"
                     .formatted(minIsr, replicas)
                 : "a topic is created with %s replicas, and min.insync.replicas of the brokers is %s"
                     .formatted(replicas, minIsr))
-        .consequence("every broker restart blocks acks=all writes to the topic")
+        .consequence(TOPIC_CONSEQUENCE)
         .help(
             isOwn
                 ? "set min.insync.replicas to one less than the replication factor"
@@ -86,12 +153,12 @@ public final class NoWriteSlack implements LintRule {
   }
 
   private static void checkReplicaCounts(
-      ReplicaCounts counts, KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
+      ReplicaCounts counts, BrokerSettings settings, Reporter reporter) {
     if (counts.replicas() <= 1 || counts.minInSync() != counts.replicas()) {
       return;
     }
-    boolean isUnused = cluster.brokers().size() > counts.minInSync()
-        && !reporter.bundle().usesDefaultReplicationFactor(broker);
+    boolean isUnused =
+        settings.mayHaveMoreBrokersThan(counts.minInSync()) && !settings.usesDefaultFactor();
     reporter
         .at(
             counts.location(),

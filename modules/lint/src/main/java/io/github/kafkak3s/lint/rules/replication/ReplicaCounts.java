@@ -42,12 +42,6 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
         .toList();
   }
 
-  /** Returns help text for topics with too few replicas in a cluster of several brokers. */
-  static String replicationHelpText(int brokers) {
-    return (brokers > 2 ? "" : "run a third broker. Then ")
-        + "set default.replication.factor=3 and min.insync.replicas=2";
-  }
-
   private static Optional<ReplicaCounts> of(
       String topics, KafkaNodeConfig options, String factor, String minIsr) {
     return options.longValue(factor).isPresent() && options.longValue(minIsr).isPresent()

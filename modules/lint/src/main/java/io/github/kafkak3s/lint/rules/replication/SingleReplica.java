@@ -1,12 +1,12 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.lint.ClusterRule;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,42 +14,63 @@ import java.util.List;
  * KK3503: reports a replication factor of 1 in a cluster of several brokers. Such a partition is
  * offline whenever its broker is down.
  */
-public final class SingleReplica implements ClusterRule {
+public final class SingleReplica implements BrokerSettingsRule {
+  private static final String CONSEQUENCE =
+      "each partition is offline while its broker restarts (13 s in one measurement). If that broker's disk is lost, so are the partition's records";
   private static final List<String> REPLICATION_FACTOR_PROPERTIES = List.of(
       ReplicaCounts.DEFAULT_REPLICATION_FACTOR,
       "offsets.topic.replication.factor",
       "transaction.state.log.replication.factor");
 
   @Override
-  public void check(KafkaCluster cluster, Reporter reporter) {
-    int brokers = cluster.brokers().size();
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    BrokerSettingsRule.super.checkStrimzi(cluster, reporter);
+    int brokers = cluster.count(Role.BROKER);
+    for (DeclaredTopic topic : cluster.topics()) {
+      if (brokers > 1 && topic.replicationFactor().orElse(0L) == 1) {
+        // A single replica can be a deliberate choice for one topic, so this is only a warning.
+        reporter
+            .at(
+                topic.object(),
+                topic.location(),
+                "%s has one replica, although the cluster has %s brokers"
+                    .formatted(topic.object().quotedName(), brokers))
+            .severity(Severity.WARNING)
+            .consequence(CONSEQUENCE)
+            .help((brokers > 2 ? "" : "run a third broker. Then ") + "set spec.replicas to 3"
+                + NoWriteSlack.STRIMZI_REASSIGNMENT_NOTE);
+      }
+    }
+  }
+
+  @Override
+  public void checkSettings(BrokerSettings settings, Reporter reporter) {
+    int brokers = settings.brokers();
     if (brokers < 2) {
       return;
     }
-    for (KafkaNode broker : cluster.brokers()) {
-      KafkaNodeConfig options = broker.declaredConfig();
-      List<String> single = new ArrayList<>();
-      for (String factor : REPLICATION_FACTOR_PROPERTIES) {
-        if (options.longValue(factor).orElse(0L) == 1) {
-          single.add(factor);
-        }
+    KafkaNodeConfig options = settings.config();
+    List<String> single = new ArrayList<>();
+    for (String factor : REPLICATION_FACTOR_PROPERTIES) {
+      if (options.longValue(factor).orElse(0L) == 1) {
+        single.add(factor);
       }
-      for (String factor : single) {
-        NodeProperty option = options.findOrDefault(factor).orElseThrow();
-        boolean isUnused = factor.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
-            && !reporter.bundle().usesDefaultReplicationFactor(broker);
-        reporter
-            .at(
-                option.keyLocation(),
-                "%s, although the cluster has %s brokers"
-                    .formatted(ReplicaCounts.describeSetting(option), brokers))
-            .about(factor)
-            .severity(isUnused ? Severity.WARNING : Severity.ERROR)
-            .consequence(
-                (isUnused ? "if a client creates a topic without a replication factor, " : "")
-                    + "each partition is offline while its broker restarts (13 s in one measurement). If that broker's disk is lost, so are the partition's records")
-            .help(helpText(single, options, brokers));
-      }
+    }
+    for (String factor : single) {
+      NodeProperty option = options.findOrDefault(factor).orElseThrow();
+      boolean isUnused =
+          factor.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR) && !settings.usesDefaultFactor();
+      reporter
+          .at(
+              option.keyLocation(),
+              "%s, although the cluster has %s brokers"
+                  .formatted(ReplicaCounts.describeSetting(option), brokers))
+          .about(factor)
+          .severity(isUnused ? Severity.WARNING : Severity.ERROR)
+          .consequence(
+              (isUnused ? "if a client creates a topic without a replication factor, " : "")
+                  + CONSEQUENCE)
+          .help(helpText(single, options, brokers));
     }
   }
 

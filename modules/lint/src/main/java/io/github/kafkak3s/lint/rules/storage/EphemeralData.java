@@ -4,9 +4,11 @@ import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.kafka.KafkaImage;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.image.ForeignImageVariable;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
@@ -15,10 +17,18 @@ import io.github.kafkak3s.manifests.nodes.LogDirectoryDeletion;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.BrokerDetector;
+import io.github.kafkak3s.manifests.strimzi.StrimziPool;
 import java.util.Optional;
 
 /** KK6008: reports brokers whose log directories are not on a persistent volume. */
 public final class EphemeralData implements ClusterRule {
+  /** The help for a Strimzi volume of the type {@code ephemeral}. */
+  public static final String STRIMZI_HELP =
+      "set type: persistent-claim and a size. Warning: Strimzi does not change the storage type of running nodes. To keep existing records, copy them to a new cluster";
+
+  private static final String EMPTY_DIR_CONSEQUENCE =
+      "an eviction, a drain or a changed pod template deletes all records of this broker";
+
   /** The data directory that the Kafka user can write to in the Kafka images. */
   private static final String DATA_DIRECTORY = "/var/lib/kafka/data";
 
@@ -40,6 +50,27 @@ public final class EphemeralData implements ClusterRule {
             cluster.isSingleNode() || !LogDirOutsideVolume.isMetadataLogDirectory(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
           reportEphemeralBrokerData(reporter, cluster, broker, directory);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    for (StrimziPool pool : cluster.poolsWith(Role.BROKER)) {
+      boolean mayBeThrowaway = cluster.isSingleNode()
+          && pool.volumes().stream().noneMatch(StrimziPool.Volume::isPersistent);
+      for (StrimziPool.Volume volume : pool.volumes()) {
+        if (volume.isEphemeral()) {
+          reporter
+              .at(
+                  pool.object(),
+                  volume.typeLocation(),
+                  "each broker of %s keeps records on ephemeral storage"
+                      .formatted(pool.object().quotedName()))
+              .severity(mayBeThrowaway ? WARNING : ERROR)
+              .consequence(EMPTY_DIR_CONSEQUENCE)
+              .help(STRIMZI_HELP);
         }
       }
     }
@@ -92,8 +123,7 @@ public final class EphemeralData implements ClusterRule {
         .severity(mayBeOnClaim || mayBeThrowawayCluster(cluster, broker) ? WARNING : ERROR)
         .consequence(
             isGoneWithPod
-                ? "an eviction, a drain or a changed pod template deletes all records of this "
-                    + "broker"
+                ? EMPTY_DIR_CONSEQUENCE
                 : "every restart of the container deletes all records of this broker")
         .causedBy(ForeignImageVariable.findCausingRuleId(broker, "log.dirs"))
         .about(directory.path());

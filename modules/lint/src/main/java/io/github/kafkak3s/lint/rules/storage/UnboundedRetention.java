@@ -5,10 +5,10 @@ import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +28,8 @@ public final class UnboundedRetention implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     // Consider the topics that scripts create only if the bundle has one cluster. With several
     // clusters, it is unknown which cluster a script connects to.
-    List<TopicCreateCommand> created =
-        bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
+    List<DeclaredTopic> created =
+        bundle.clusters().size() == 1 ? bundle.scriptedTopics() : List.of();
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
       KafkaNodeConfig options = node.declaredConfig();
       boolean isUnbounded =
@@ -62,10 +62,7 @@ public final class UnboundedRetention implements LintRule {
    * needs space on the same disk.
    */
   private static void checkPartitionsFitDisk(
-      ManifestModel bundle,
-      List<TopicCreateCommand> topicCalls,
-      KafkaNode node,
-      Reporter reporter) {
+      ManifestModel bundle, List<DeclaredTopic> declaredTopics, KafkaNode node, Reporter reporter) {
     KafkaNodeConfig options = node.declaredConfig();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
     long bytes = options.longValue(RETENTION_BYTES).orElse(-1L);
@@ -76,31 +73,27 @@ public final class UnboundedRetention implements LintRule {
     boolean hasOwn = false;
     long replicas = 0;
     double needed = 0;
-    for (TopicCreateCommand call : topicCalls) {
-      Optional<Long> own = call.numericConfigValue("retention.bytes");
+    for (DeclaredTopic topic : declaredTopics) {
+      Optional<Long> own = topic.longValue("retention.bytes");
       // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
       // on their keys.
-      if (call.text().contains("remote.storage.enable=true")
-          || call.text().contains("compact")
-              && call.text().contains("cleanup.policy=")
-              && !call.text().contains("delete")) {
+      if (topic.isTiered() || topic.isOnlyCompacted()) {
         continue;
       }
       if (own.orElse(bytes) >= 0) {
-        long count = call.partitions().orElse(partitions)
-            * Math.min(brokers, call.replicationFactor().orElse(factor));
+        long count = topic.partitions().orElse(partitions)
+            * Math.min(brokers, topic.replicationFactor().orElse(factor));
         replicas += count;
         needed += (double) count
-            * (own.orElse(bytes)
-                + (double) call.numericConfigValue("segment.bytes").orElse(segment));
-        location = own.isPresent() && !hasOwn ? call.location() : location;
+            * (own.orElse(bytes) + (double) topic.longValue("segment.bytes").orElse(segment));
+        location = own.isPresent() && !hasOwn ? topic.location() : location;
         hasOwn |= own.isPresent();
       } else if (own.isPresent() && bytes >= 0) {
         reporter
             .at(
-                call.location(),
+                topic.location(),
                 "retention.bytes of %s is -1, so its partitions have no size limit"
-                    .formatted(call.topic().orElse("a topic")))
+                    .formatted(topic.name().orElse("a topic")))
             .consequence(
                 "if the topic grows faster than expected, it fills the disk, and the broker exits")
             .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);

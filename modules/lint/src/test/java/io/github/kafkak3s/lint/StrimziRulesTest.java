@@ -1,0 +1,228 @@
+package io.github.kafkak3s.lint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the replication, quorum and storage rules on Strimzi's resources. */
+class StrimziRulesTest {
+  private static final String ALL_BUT_COVERAGE = "(?!KK1015).*";
+  private static final String SOUND = "default.replication.factor: 3, min.insync.replicas: 2";
+  private static final String SINGLE =
+      "offsets.topic.replication.factor: 1, transaction.state.log.replication.factor: 1";
+  private static final String DISK = "type: persistent-claim, size: 8Gi";
+  private static final String POOL = pool("nodes", 3, "broker, controller", DISK);
+
+  private LintedTree tree;
+
+  @BeforeEach
+  void createTree(@TempDir Path root) {
+    tree = new LintedTree(root);
+  }
+
+  private static String resource(String kind, String name, String spec) {
+    return """
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: %s
+        metadata: {name: %s, labels: {strimzi.io/cluster: shop}}
+        spec: {%s}
+        """.formatted(kind, name, spec);
+  }
+
+  private static String kafka(String config) {
+    return resource("Kafka", "shop", "kafka: {version: 4.1.1, config: {%s}}".formatted(config));
+  }
+
+  private static String pool(String name, int replicas, String roles, String storage) {
+    return resource(
+        "KafkaNodePool",
+        name,
+        "replicas: %s, roles: [%s], storage: {%s}".formatted(replicas, roles, storage));
+  }
+
+  private static String topic(String spec) {
+    return resource("KafkaTopic", "orders", spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      replicas: 3 | ''
+      partitions: 3 | ''
+      replicas: 2, config: {min.insync.replicas: 1} | ''
+      replicas: 2, config: {min.insync.replicas: "${ISR}"} | ''
+      replicas: "${RF}", config: {min.insync.replicas: 3} | ''
+      replicas: 2 | KK3501 ERROR topic.yaml
+      replicas: 3, config: {min.insync.replicas: "3"} | KK3501 ERROR topic.yaml
+      config: {min.insync.replicas: 4} | KK3501 ERROR topic.yaml
+      replicas: 4 | KK3006 ERROR topic.yaml
+      replicas: 1 | KK3503 WARNING topic.yaml
+      """)
+  void checksTopicAgainstItsCluster(String spec, String expected) throws IOException {
+    tree.write("kafka.yaml", kafka(SOUND), POOL);
+    tree.write("topic.yaml", topic(spec));
+    assertEquals(expected, tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      3 | 3 | '' | KK3501 ERROR
+      2 | 3 | '' | KK3502 ERROR
+      1 | 1 | '' | KK3503 ERROR
+      1 | 1 | auto.create.topics.enable: false | KK3503 WARNING
+      3 | 1 | '' | KK3504 WARNING
+      3 | 2 | transaction.state.log.min.isr: 3 | KK3505 ERROR
+      3 | 2 | offsets.topic.replication.factor: 5 | KK3006 ERROR
+      """)
+  void checksBrokerSettings(int factor, int minIsr, String other, String expected)
+      throws IOException {
+    tree.write(
+        "kafka.yaml",
+        POOL,
+        kafka("default.replication.factor: %s, min.insync.replicas: %s, %s"
+            .formatted(factor, minIsr, other)));
+    assertEquals(expected + " kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      2 | controller | type: persistent-claim | ''
+      1 | controller | type: persistent-claim | KK2106 WARNING b/pool.yaml
+      0 | controller | type: ephemeral | KK2108 WARNING a/kafka.yaml
+      2 | controller | type: ephemeral | KK2118 ERROR b/pool.yaml
+      2 | controller, broker | type: ephemeral | KK2118 ERROR b/pool.yaml
+      2 | controller, broker | type: jbod, volumes: [{id: 1, type: ephemeral}, {id: 0, type: persistent-claim}] | KK6008 ERROR b/pool.yaml
+      2 | controller | type: jbod, volumes: [{id: 0, type: ephemeral}, {id: 1, type: persistent-claim, kraftMetadata: shared}] | ''
+      """)
+  void checksPoolsAcrossDirectories(int replicas, String roles, String storage, String expected)
+      throws IOException {
+    tree.write(
+        "a/kafka.yaml",
+        kafka(SOUND),
+        pool("brokers", 3, "broker", DISK),
+        pool("voter", 1, "controller", DISK));
+    tree.write("b/pool.yaml", pool("extra", replicas, roles, storage));
+    assertEquals(expected, tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      3 | persistent-claim | ''
+      4 | persistent-claim | ''
+      2 | persistent-claim | KK3006 ERROR kafka.yaml
+      3 | ephemeral | KK6008 ERROR kafka.yaml
+      """)
+  void checksClusterWithoutPoolsButNotItsZooKeeper(int replicas, String storage, String expected)
+      throws IOException {
+    tree.write(
+        "kafka.yaml",
+        resource(
+            "Kafka",
+            "shop",
+            "kafka: {replicas: %s, storage: {type: %s}, config: {%s}}, "
+                    .formatted(replicas, storage, SOUND)
+                + "zookeeper: {replicas: 2, storage: {type: ephemeral}}"));
+    assertEquals(expected, tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @Test
+  void onlyWarnsAboutThrowawayCluster() throws IOException {
+    tree.write(
+        "kafka.yaml",
+        kafka(SINGLE),
+        pool("one", 1, "broker, controller", "type: ephemeral"),
+        topic("replicas: 1"));
+    assertEquals("KK6008 WARNING kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      %s | %s
+      envs/%s/kafka | envs/%s/topics
+      kafka/%s | topics/%s
+      kafka-%s | topics-%s
+      """)
+  void assignsTopicsToTheClusterOfTheirEnvironment(String clusters, String topics)
+      throws IOException {
+    tree.write(
+        clusters.formatted("dev") + "/kafka.yaml",
+        kafka(SINGLE),
+        pool("nodes", 1, "broker, controller", DISK));
+    tree.write(topics.formatted("dev") + "/topic.yaml", topic("replicas: 1"));
+    tree.write(clusters.formatted("prod") + "/kafka.yaml", kafka(SOUND), POOL);
+    tree.write(topics.formatted("prod") + "/topic.yaml", topic("replicas: 2"));
+    assertEquals(
+        "KK3501 ERROR " + topics.formatted("prod") + "/topic.yaml",
+        tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @Test
+  void checksTopicsInTheWatchedNamespaceOnly() throws IOException {
+    tree.write(
+        "kafka.yaml",
+        POOL,
+        resource(
+            "Kafka",
+            "shop, namespace: kafka",
+            "kafka: {config: {%s}}, entityOperator: {topicOperator: {watchedNamespace: apps}}"
+                .formatted(SOUND)));
+    tree.write("watched.yaml", resource("KafkaTopic", "a, namespace: apps", "replicas: 2"));
+    tree.write("other.yaml", resource("KafkaTopic", "b, namespace: other", "replicas: 2"));
+    assertEquals(
+        "KK1015 WARNING kafka.yaml, KK1015 WARNING other.yaml, KK3501 ERROR watched.yaml",
+        tree.findings("KK1015|KK3501"));
+  }
+
+  @Test
+  void checksTheOutputOfAnOverlay() throws IOException {
+    tree.write("base/all.yaml", kafka(SOUND), POOL, topic("replicas: 3"));
+    tree.write("base/kustomization.yaml", "resources: [all.yaml]");
+    tree.write("prod/patch.yaml", topic("replicas: 2"));
+    tree.write(
+        "prod/kustomization.yaml",
+        "{resources: [../base], namespace: prod, patches: [{path: patch.yaml}]}");
+    assertEquals("KK3501 ERROR prod/patch.yaml", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @Test
+  void checksOwnSettingsOfTopicWithoutCluster() throws IOException {
+    tree.write("topic.yaml", topic("replicas: 2, config: {min.insync.replicas: 2}"));
+    assertEquals("KK1015 WARNING topic.yaml, KK3501 ERROR topic.yaml", tree.findings(".*"));
+  }
+
+  @Test
+  void skipsUnmanagedTopic() throws IOException {
+    tree.write(
+        "kafka.yaml",
+        kafka(SOUND),
+        POOL,
+        resource("KafkaTopic", "old, annotations: {strimzi.io/managed: 'false'}", "replicas: 2"));
+    assertEquals("", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "replicas: '${N}', roles: [broker]",
+        "replicas: 1, roles: 7, storage: []",
+        "replicas: 3, roles: [controller]"
+      })
+  void reportsUnknownBrokerCountInsteadOfGuessing(String poolSpec) throws IOException {
+    tree.write(
+        "kafka.yaml",
+        kafka(SOUND),
+        resource("KafkaNodePool", "nodes", poolSpec),
+        topic("replicas: 3"));
+    assertEquals("", tree.findings(ALL_BUT_COVERAGE));
+    assertTrue(tree.lint().findings().stream()
+        .anyMatch(each -> each.message().equals("lint cannot count the nodes of Kafka \"shop\"")));
+  }
+}

@@ -1,0 +1,103 @@
+package io.github.kafkak3s.manifests.files;
+
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziSiblings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Assigns Strimzi's pools and topics to the {@code Kafka} resources of a directory tree.
+ * Environments often use the same cluster name, so a resource belongs to the nearest matching
+ * cluster, or to all clusters that are equally near.
+ */
+final class StrimziIndex {
+  private record Member(String directory, K8sObject object) {}
+
+  /** A cluster, with its pools and topics from all directories. */
+  private record Entry(String directory, StrimziCluster cluster, List<Member> members) {}
+
+  private final List<Entry> entries = new ArrayList<>();
+
+  StrimziIndex(List<ManifestSet> bundles) {
+    for (ManifestSet bundle : bundles) {
+      for (StrimziCluster cluster : StrimziCluster.findAllIn(bundle.distinctObjects())) {
+        entries.add(new Entry(bundle.directory(), cluster, new ArrayList<>()));
+      }
+    }
+    for (ManifestSet bundle : bundles) {
+      bundle.distinctObjects().stream()
+          .filter(StrimziCluster::isPoolOrTopic)
+          .forEach(object -> assign(new Member(bundle.directory(), object)));
+    }
+  }
+
+  private void assign(Member member) {
+    List<Entry> candidates = entries.stream()
+        .filter(entry -> entry.cluster().manages(member.object()))
+        .toList();
+    if (candidates.isEmpty()) {
+      return;
+    }
+    Comparator<Entry> nearness = Comparator.comparing(
+            (Entry entry) -> entry.directory().equals(member.directory()))
+        .thenComparingInt(
+            entry -> SiblingBundles.commonDirectoryLength(member.directory(), entry.directory()))
+        .thenComparingLong(entry -> countSharedWords(member.directory(), entry.directory()));
+    Entry nearest = Collections.max(candidates, nearness);
+    candidates.stream()
+        .filter(entry -> nearness.compare(entry, nearest) == 0)
+        .forEach(entry -> entry.members().add(member));
+  }
+
+  /**
+   * Counts the words in both paths, such as {@code prod} in {@code topics/prod} and
+   * {@code kafka-prod}.
+   */
+  private static long countSharedWords(String directory, String other) {
+    List<String> words = List.of(other.split("[-/_.]"));
+    return Stream.of(directory.split("[-/_.]"))
+        .distinct()
+        .filter(words::contains)
+        .count();
+  }
+
+  StrimziSiblings siblingsOf(String directory) {
+    List<StrimziCluster> clusters = new ArrayList<>();
+    List<K8sObject> members = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.directory().equals(directory)) {
+        members.addAll(membersOutside(directory, entry));
+      } else if (entry.members().stream().anyMatch(each -> each.directory().equals(directory))) {
+        List<K8sObject> pools = membersOutside(directory, entry).stream()
+            .filter(StrimziCluster::isPool)
+            .toList();
+        clusters.add(new StrimziCluster(entry.cluster().kafka(), pools));
+      }
+    }
+    return new StrimziSiblings(clusters, members);
+  }
+
+  /**
+   * Returns a cluster's members in other directories. A directory's own definition of a resource
+   * wins.
+   */
+  private static List<K8sObject> membersOutside(String directory, Entry entry) {
+    Map<String, Member> byName = new LinkedHashMap<>();
+    for (Member member : entry.members()) {
+      byName.merge(
+          member.object().displayName(),
+          member,
+          (first, later) -> later.directory().equals(directory) ? later : first);
+    }
+    return byName.values().stream()
+        .filter(member -> !member.directory().equals(directory))
+        .map(Member::object)
+        .toList();
+  }
+}

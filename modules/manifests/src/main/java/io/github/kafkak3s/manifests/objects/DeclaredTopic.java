@@ -1,0 +1,61 @@
+package io.github.kafkak3s.manifests.objects;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A topic that the manifests create, through a script, the provisioner's state file or a Strimzi
+ * {@code KafkaTopic}.
+ *
+ * @param object the Kubernetes object that declares the topic
+ * @param name the topic name; empty if it is only known at run time
+ * @param partitions the partition count, if given as a number
+ * @param replicationFactor the replication factor, if given as a number
+ * @param config the topic's own config properties, in source order
+ */
+public record DeclaredTopic(
+    K8sObject object,
+    SourceLocation location,
+    Optional<String> name,
+    Optional<Long> partitions,
+    Optional<Long> replicationFactor,
+    Map<String, String> config) {
+  public static final String MIN_ISR = "min.insync.replicas";
+
+  private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");
+
+  public DeclaredTopic {
+    config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
+  }
+
+  /** Returns the topic's own {@code min.insync.replicas}, if it is set. */
+  public Optional<Long> minIsr() {
+    return longValue(MIN_ISR);
+  }
+
+  /** Returns a config value, or empty if it is not set or is not an integer. */
+  public Optional<Long> longValue(String property) {
+    String value = config.getOrDefault(property, "").strip();
+    return INTEGER.matcher(value).matches() ? Optional.of(Long.valueOf(value)) : Optional.empty();
+  }
+
+  /** Returns whether the topic's own {@code cleanup.policy} compacts and does not delete. */
+  public boolean isOnlyCompacted() {
+    return config.getOrDefault("cleanup.policy", "").strip().equals("compact");
+  }
+
+  public boolean isTiered() {
+    return Boolean.parseBoolean(config.get("remote.storage.enable"));
+  }
+
+  /** Parses a partition count or a replication factor. */
+  public static Optional<Long> parseCount(String text) {
+    int count = Digits.parseOrMinusOne(text, 9);
+    return count < 0 ? Optional.empty() : Optional.of((long) count);
+  }
+}

@@ -1,0 +1,131 @@
+package io.github.kafkak3s.manifests.strimzi;
+
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A {@code Kafka} resource with its node pools, topics and users.
+ *
+ * @param members the resources whose {@code strimzi.io/cluster} label names this cluster
+ */
+public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
+  public static final String API_GROUP = "kafka.strimzi.io";
+
+  private static final String CLUSTER_LABEL = "strimzi.io/cluster";
+
+  public StrimziCluster {
+    members = List.copyOf(members);
+  }
+
+  public static List<StrimziCluster> findAllIn(List<K8sObject> objects) {
+    return objects.stream()
+        .filter(StrimziCluster::isKafka)
+        .map(kafka -> new StrimziCluster(kafka, List.of()).withMembersFrom(objects))
+        .toList();
+  }
+
+  /** Returns whether an object is a {@code Kafka} resource that can be read. */
+  public static boolean isKafka(K8sObject object) {
+    return isResource(object, "Kafka") && object.node().at("spec", "kafka") instanceof YamlMap;
+  }
+
+  public static boolean isPool(K8sObject object) {
+    return isResource(object, "KafkaNodePool");
+  }
+
+  public static boolean isTopic(K8sObject object) {
+    return isResource(object, "KafkaTopic");
+  }
+
+  public static boolean isPoolOrTopic(K8sObject object) {
+    return isPool(object) || isTopic(object);
+  }
+
+  private static boolean isResource(K8sObject object, String kind) {
+    return object.hasKind(kind) && object.group().equals(API_GROUP);
+  }
+
+  /** Returns a copy that also has those of the given objects that belong to this cluster. */
+  public StrimziCluster withMembersFrom(List<K8sObject> objects) {
+    return new StrimziCluster(
+        kafka,
+        Stream.concat(members.stream(), objects.stream().filter(this::manages)).toList());
+  }
+
+  /**
+   * Returns whether an object has this cluster's label and is in the namespace that its operator
+   * watches.
+   */
+  public boolean manages(K8sObject object) {
+    return object.group().equals(API_GROUP)
+        && kafka.name().equals(object.labels().get(CLUSTER_LABEL))
+        && K8sObject.mayBeSameNamespace(object.namespace(), watchedNamespace(object.kind()));
+  }
+
+  private String watchedNamespace(String kind) {
+    String watched = switch (kind) {
+      case "KafkaTopic" ->
+        kafka.node().textAt("spec", "entityOperator", "topicOperator", "watchedNamespace");
+      case "KafkaUser" ->
+        kafka.node().textAt("spec", "entityOperator", "userOperator", "watchedNamespace");
+      default -> "";
+    };
+    return watched.isEmpty() ? kafka.namespace() : watched;
+  }
+
+  /** Returns {@code spec.kafka}. */
+  public YamlNode spec() {
+    return kafka.node().at("spec", "kafka");
+  }
+
+  /**
+   * Returns the running Kafka version if the resource has a status, or else the requested version.
+   */
+  public Optional<String> version() {
+    return Stream.of(kafka.node().textAt("status", "kafkaVersion"), spec().textAt("version"))
+        .filter(version -> !version.isEmpty())
+        .findFirst();
+  }
+
+  public boolean usesZooKeeper() {
+    return kafka.node().at("spec", "zookeeper") != null && !isEnabled("strimzi.io/kraft");
+  }
+
+  /** Returns whether Strimzi ignores the replicas and the storage in {@code spec.kafka}. */
+  public boolean usesNodePools() {
+    return isEnabled("strimzi.io/node-pools")
+        || spec().at("replicas") == null
+        || !nodePools().isEmpty();
+  }
+
+  private boolean isEnabled(String annotation) {
+    return "enabled".equals(kafka.annotations().get(annotation));
+  }
+
+  public List<StrimziPool> nodePools() {
+    return members.stream()
+        .filter(member -> isPool(member) && member.node().at("spec") instanceof YamlMap)
+        .map(pool -> new StrimziPool(pool, pool.node().at("spec")))
+        .toList();
+  }
+
+  /** Returns the brokers that {@code spec.kafka} defines in a cluster without node pools. */
+  public StrimziPool inlinePool() {
+    return new StrimziPool(kafka, spec());
+  }
+
+  public List<StrimziTopic> topics() {
+    return members.stream()
+        .filter(StrimziCluster::isTopic)
+        .map(StrimziTopic::new)
+        .toList();
+  }
+
+  public List<K8sObject> users() {
+    return members.stream().filter(member -> member.hasKind("KafkaUser")).toList();
+  }
+}
