@@ -87,25 +87,26 @@ final class RetentionComparison {
 
   private boolean isSafe(Map<String, String> configs) {
     return findUnrequestedLoss(configs).isEmpty()
+        && !keepsTooLittle(configs, defaults.declared())
         && findBrokerWithStricterDefault(configs).isEmpty();
   }
 
   private Optional<Limit> findUnrequestedLoss(Map<String, String> configs) {
     return Stream.of(Limit.values())
-        .filter(limit -> {
-          Map<String, String> inherited = inheritedDefaults(limit);
-          long live = limit.amount(actual, inherited);
-          long next = limit.amount(configs, defaults.declared());
-          // A default that is lowered by a rolling update is not the provisioner's change.
-          boolean isCausedByOverrides = limit.amount(configs, inherited) < live
-              || next < limit.amount(actual, defaults.declared());
-          return next < live && isCausedByOverrides && !isRequested(limit, live);
-        })
+        .filter(limit -> lowersWithoutRequest(limit, configs))
         .findFirst();
   }
 
-  private Map<String, String> inheritedDefaults(Limit limit) {
-    return defaults.strictestRunning(limit, actual);
+  private boolean lowersWithoutRequest(Limit limit, Map<String, String> configs) {
+    Map<String, String> running = defaults.strictestRunning(limit, actual);
+    Map<String, String> declared = defaults.declared();
+    long live = limit.amount(actual, running);
+    if (limit.amount(desired, declared) >= live || isRequested(limit, live)) {
+      return false;
+    }
+    // Compare on equal defaults, because a lowered default is not the provisioner's change.
+    return limit.amount(configs, running) < live
+        || limit.amount(configs, declared) < Math.min(live, limit.amount(actual, declared));
   }
 
   private boolean isRequested(Limit limit, long live) {
@@ -114,22 +115,25 @@ final class RetentionComparison {
         .anyMatch(replaced -> replaced != null && live <= Limit.parseAmount(replaced));
   }
 
-  /** Finds a broker on which the topic would keep less than it does now, and less than declared. */
   private Optional<String> findBrokerWithStricterDefault(Map<String, String> configs) {
     for (Map.Entry<String, Map<String, String>> broker : defaults.byBroker().entrySet()) {
-      for (Limit limit : Limit.values()) {
-        long live = limit.amount(actual, broker.getValue());
-        long declared = limit.amount(desired, defaults.declared());
-        if (limit.amount(configs, broker.getValue()) < Math.min(live, declared)) {
-          return Optional.of(broker.getKey());
-        }
+      if (keepsTooLittle(configs, broker.getValue())) {
+        return Optional.of(broker.getKey());
       }
     }
     return Optional.empty();
   }
 
+  /** Returns whether the topic would keep less than it does now, and also less than declared. */
+  private boolean keepsTooLittle(Map<String, String> configs, Map<String, String> inherited) {
+    return Stream.of(Limit.values())
+        .anyMatch(limit -> limit.amount(configs, inherited)
+            < Math.min(
+                limit.amount(actual, inherited), limit.amount(desired, defaults.declared())));
+  }
+
   private String holdMessage(String topic, List<String> blocked, Limit lowered) {
-    Map<String, String> inherited = inheritedDefaults(lowered);
+    Map<String, String> inherited = defaults.strictestRunning(lowered, actual);
     String settings = blocked.stream()
         .map(name ->
             "\"" + name + ": " + toYaml(actual.getOrDefault(name, inherited.get(name))) + "\"")

@@ -39,7 +39,9 @@ public record CommittedRetention(
         continue;
       }
       for (RetentionLimit limit : RetentionLimit.values()) {
-        long before = defaults.with(config).amount(limit);
+        // The brokers may restart with higher defaults before the provisioner changes the topic.
+        long before = Math.max(
+            defaults.with(config).amount(limit), nextDefaults.with(config).amount(limit));
         long after = nextDefaults.with(topic.config()).amount(limit);
         // A removed override is a request even if the default keeps as much, because a later commit
         // may lower the default before the removal is deployed.

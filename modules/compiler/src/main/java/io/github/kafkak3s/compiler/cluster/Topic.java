@@ -17,4 +17,9 @@ public record Topic(
     boolean isAbsent,
     Optional<Integer> partitions,
     Optional<Integer> replicationFactor,
-    Map<String, String> config) {}
+    Map<String, String> config) {
+  /** Returns a topic's name in metrics. Kafka rejects a second topic with the same metric name. */
+  public static String metricNameOf(String topic) {
+    return topic.replace('.', '_');
+  }
+}

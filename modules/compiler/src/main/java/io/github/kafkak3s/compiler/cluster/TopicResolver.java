@@ -81,7 +81,7 @@ final class TopicResolver {
     Map<String, String> seen = new HashMap<>();
     specs.forEach((name, spec) -> {
       if (spec.value().find(TopicSpec.STATE).isEmpty()) {
-        String other = seen.putIfAbsent(name.replace('.', '_'), name);
+        String other = seen.putIfAbsent(Topic.metricNameOf(name), name);
         if (other != null) {
           findings.add(
               COLLIDING_NAMES,

@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.CommittedRetention;
-import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import java.util.Optional;
@@ -13,8 +12,7 @@ final class RetentionState {
   private RetentionState() {}
 
   static void appendState(Cluster cluster, StringBuilder text) {
-    if (cluster.defaults().provisioner() != ProvisionerVersion.CURRENT
-        || cluster.topics().isEmpty()) {
+    if (!cluster.hasCurrentProvisioner() || cluster.topics().isEmpty()) {
       return;
     }
     TopicRetention defaults = TopicRetention.strictestOf(cluster.brokers().stream()

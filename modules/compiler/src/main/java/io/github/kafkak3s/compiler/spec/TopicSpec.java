@@ -34,7 +34,8 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
       Map.of(),
       "none",
       "Topic config properties, validated against the Kafka version. All other properties"
-          + " use the cluster's defaults, so overrides set by hand are removed.");
+          + " use the cluster's defaults, so overrides set by hand are removed, unless that would"
+          + " delete records.");
   public static final Field<TopicSpec, State> STATE = SECTION_TYPE.optional(
       "state",
       ValueTypes.choice(State.values()),

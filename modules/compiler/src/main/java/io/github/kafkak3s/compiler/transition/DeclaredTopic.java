@@ -12,6 +12,7 @@ import java.util.Set;
  * A topic that a bundle declares, with the cluster's defaults applied.
  *
  * @param config the topic's own overrides, sorted by name
+ * @param defaults the brokers' retention defaults
  * @param requests the reductions of its retention that the bundle requests
  */
 public record DeclaredTopic(
@@ -19,6 +20,7 @@ public record DeclaredTopic(
     int partitions,
     int replicas,
     Map<String, String> config,
+    TopicRetention defaults,
     TopicRetention retention,
     Set<RetentionRequest> requests) {
   /** Returns the topics of a bundle that are not absent. */
@@ -38,6 +40,7 @@ public record DeclaredTopic(
                 line.number(StateLine.PARTITIONS).orElse(partitions),
                 line.number(StateLine.REPLICAS).orElse(replicas),
                 config,
+                defaults,
                 defaults.with(config),
                 requests.getOrDefault(line.name(), Set.of())));
       }

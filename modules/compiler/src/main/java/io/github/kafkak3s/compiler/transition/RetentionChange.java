@@ -4,112 +4,107 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_LOWE
 
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kafka.TopicRetention;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Reports changes that lower a retention limit, whether the limit is explicit or a default. Brokers
- * delete the excess records soon after they restart.
+ * Reports changes that make the brokers' retention defaults keep less, whether a default is
+ * explicit or derived. Brokers delete the excess records soon after they restart.
  */
-record RetentionChange(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
-  private static final String RETENTION_BYTES = "log.retention.bytes";
+record RetentionChange(
+    IndexedBundle before,
+    IndexedBundle after,
+    List<TopicDifference> topics,
+    BreakingChanges breaking) {
+  private static final String RETENTION_MS = "log.retention.ms";
 
-  /** The retention time properties, in order of precedence. */
-  private static final List<String> TIME_PROPERTIES =
-      List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
-
-  /** The unit of each retention time property, in milliseconds. */
-  private static final Map<String, Long> UNIT_MILLIS_BY_PROPERTY = Map.of(
-      "log.retention.ms", 1L, "log.retention.minutes", 60_000L, "log.retention.hours", 3_600_000L);
-
-  void checkLoweredLimits() {
-    if (before.nodes(Role.BROKER).isEmpty() || after.nodes(Role.BROKER).isEmpty()) {
+  void checkLoweredDefaults() {
+    Map<String, KafkaNode> former = before.nodes(Role.BROKER);
+    if (former.isEmpty()) {
       return;
     }
-    long bytes = retentionBytesOf(before);
-    if (retentionBytesOf(after) < bytes) {
-      reportLoweredLimit(
-          RETENTION_BYTES,
-          "the retention size limit of each partition drops from %s to %s bytes"
-              .formatted(bytes == Long.MAX_VALUE ? "unlimited" : bytes, retentionBytesOf(after)),
-          bytes == Long.MAX_VALUE ? -1 : bytes);
-    }
-    long millis = retentionMillisOf(before);
-    long now = retentionMillisOf(after);
-    if (now < millis) {
-      String option = chooseRetentionProperty(millis, now);
-      long unit = UNIT_MILLIS_BY_PROPERTY.get(option);
-      boolean isUnbounded = millis == Long.MAX_VALUE;
-      reportLoweredLimit(
-          option,
-          "the retention time drops from %s to %s %s"
-              .formatted(
-                  isUnbounded ? "unlimited" : millis / unit,
-                  now / unit,
-                  unitNameOf(option, now / unit)),
-          isUnbounded ? -1 : millis / unit);
-    }
+    TopicRetention strictest = BrokerRetention.of(before);
+    Set<List<TopicRetention>> reported = new HashSet<>();
+    after.nodes(Role.BROKER).forEach((pod, broker) -> {
+      // A new broker counts too, because existing partitions move to it.
+      TopicRetention was =
+          former.containsKey(pod) ? BrokerRetention.ofBroker(former.get(pod)) : strictest;
+      TopicRetention now = BrokerRetention.ofBroker(broker);
+      if (!was.lossesTo(now).isEmpty() && reported.add(List.of(was, now))) {
+        report(broker, was, now);
+      }
+    });
   }
 
-  private static String unitNameOf(String option, long count) {
-    String unit = option.substring(option.lastIndexOf('.') + 1);
-    return count == 1 && !unit.equals("ms") ? unit.substring(0, unit.length() - 1) : unit;
-  }
-
-  /**
-   * Returns the retention property whose unit expresses both durations exactly, preferring the
-   * property set in the new bundle.
-   */
-  private String chooseRetentionProperty(long was, long now) {
-    String written = TIME_PROPERTIES.stream()
-        .filter(option -> after.explicitSetting(option).isPresent())
-        .findFirst()
-        .orElse("log.retention.hours");
-    long unit = UNIT_MILLIS_BY_PROPERTY.get(written);
-    boolean isWhole = now % unit == 0 && (was == Long.MAX_VALUE || was % unit == 0);
-    return isWhole ? written : "log.retention.ms";
-  }
-
-  private void reportLoweredLimit(String option, String what, long was) {
-    SourceLocation location = before
-        .explicitSetting(option)
+  private void report(KafkaNode broker, TopicRetention was, TopicRetention now) {
+    Map<String, String> settings = toBrokerSettings(was.valuesThatPreventLossesTo(now), broker);
+    SourceLocation location = settings.keySet().stream()
+        .flatMap(property -> before.explicitSetting(property).stream())
         .map(LocatedString::location)
+        .findFirst()
         .orElseGet(() -> IndexedBundle.configLocationOf(
             before.nodes(Role.BROKER).values().iterator().next()));
+    boolean isClusterWide = after.nodes(Role.BROKER).values().stream()
+        .map(BrokerRetention::ofBroker)
+        .allMatch(now::equals);
+    String pool = "the node pool of " + broker.podName();
     breaking.reportChange(
         RETENTION_LOWERED,
         location,
-        what
-            + ". Soon after they restart, the brokers delete the records that exceed the new limit",
-        "to keep these records, set \"%s: %s\" in spec.config".formatted(option, was));
+        "in the defaults of %s, %s. Once the brokers run with these defaults, they delete the excess records of every topic that inherits them%s"
+            .formatted(
+                isClusterWide ? "the brokers" : pool,
+                RetentionTexts.describeLosses(was.lossesTo(now)),
+                listAffectedTopics(was, now)),
+        "to keep these records, set %s in %s. To protect only some topics, first deploy a commit that sets their own config"
+            .formatted(
+                RetentionTexts.quoteSettings(settings),
+                isClusterWide ? "spec.config" : "the config of " + pool));
   }
 
-  private static long retentionBytesOf(IndexedBundle facts) {
-    return parseLimit(facts, RETENTION_BYTES, 18).orElse(Long.MAX_VALUE);
-  }
-
-  private static long retentionMillisOf(IndexedBundle facts) {
-    for (String option : TIME_PROPERTIES) {
-      if (facts.explicitSetting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
-        // Treat numbers with more than 12 digits as unlimited, because they could overflow when
-        // converted to milliseconds.
-        return parseLimit(facts, option, 12)
-            .map(time -> time * UNIT_MILLIS_BY_PROPERTY.get(option))
-            .orElse(Long.MAX_VALUE);
-      }
-    }
-    return Long.MAX_VALUE;
+  private String listAffectedTopics(TopicRetention was, TopicRetention now) {
+    List<String> names = topics.stream()
+        .filter(TopicDifference::keepsLess)
+        .filter(topic -> {
+          Map<String, String> config = topic.after().orElseThrow().config();
+          return !was.with(config).lossesTo(now.with(config)).isEmpty();
+        })
+        .map(TopicDifference::name)
+        .toList();
+    return names.isEmpty() ? "" : ", including " + RetentionTexts.nameTopics(names);
   }
 
   /**
-   * Returns the explicit limit or the release's default, which an upgrade can change. Empty if it
-   * is missing, negative or not a number.
+   * Translates topic settings. A time keeps the unit of the broker's own property, if it is exact.
    */
-  private static Optional<Long> parseLimit(IndexedBundle facts, String option, int maxDigits) {
-    return Optional.of(facts.explicitSetting(option, facts.defaultOf(option)))
-        .filter(text -> text.matches("[0-9]{1," + maxDigits + "}"))
-        .map(Long::valueOf);
+  private static Map<String, String> toBrokerSettings(
+      Map<String, String> topicSettings, KafkaNode broker) {
+    Map<String, String> settings = new TreeMap<>();
+    topicSettings.forEach(
+        (name, value) -> settings.put(TopicRetention.BROKER_PROPERTIES.get(name), value));
+    if (!settings.containsKey(RETENTION_MS) || isSet(broker, RETENTION_MS)) {
+      return settings;
+    }
+    boolean usesMinutes = isSet(broker, "log.retention.minutes");
+    String property = usesMinutes ? "log.retention.minutes" : "log.retention.hours";
+    long unit = usesMinutes ? 60_000 : 3_600_000;
+    long millis = TopicRetention.parseAmount(settings.get(RETENTION_MS));
+    if (isSet(broker, property) && (millis == RetentionLimit.UNLIMITED || millis % unit == 0)) {
+      settings.remove(RETENTION_MS);
+      settings.put(
+          property, millis == RetentionLimit.UNLIMITED ? "-1" : Long.toString(millis / unit));
+    }
+    return settings;
+  }
+
+  private static boolean isSet(KafkaNode broker, String property) {
+    return broker.declaredConfig().findExplicit(property).isPresent();
   }
 }

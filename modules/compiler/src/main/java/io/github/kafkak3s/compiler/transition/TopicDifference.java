@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.compiler.cluster.RetentionRequest;
+import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention.Change;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
@@ -115,16 +117,21 @@ public record TopicDifference(
   }
 
   private static List<Change> retentionChanges(DeclaredTopic was, DeclaredTopic now) {
-    List<Change> changes = was.retention().changesTo(now.retention());
-    if (!changes.isEmpty()) {
-      return changes;
+    List<Change> changes = new ArrayList<>(was.retention().changesTo(now.retention()));
+    for (RetentionRequest request : now.requests()) {
+      RetentionLimit limit = request.limit();
+      Change requested =
+          new Change(limit, request.replacedAmount(), now.retention().amount(limit));
+      long declared = Math.max(
+          was.retention().amount(limit), now.defaults().with(was.config()).amount(limit));
+      if (requested.keepsLess()
+          && requested.before() > declared
+          && !was.requests().contains(request)) {
+        changes.removeIf(change -> change.limit() == limit);
+        changes.add(requested);
+      }
     }
-    return now.requests().stream()
-        .filter(request -> !was.requests().contains(request))
-        .map(request -> new Change(
-            request.limit(), request.replacedAmount(), now.retention().amount(request.limit())))
-        .filter(Change::keepsLess)
-        .toList();
+    return changes;
   }
 
   /** Returns the retention changes that delete records. */

@@ -1,35 +1,76 @@
 package io.github.kafkak3s.compiler.transition;
 
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.DELETION_DISABLED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.PARTITIONS_DECREASED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.PARTITIONS_INCREASED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.RENAMED_TOPIC_COLLIDES;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.TOPIC_DROPPED;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.USER_DROPPED;
 
-import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
-import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import io.github.kafkak3s.core.kafka.RetentionLimit;
+import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Map;
 
-/**
- * Checks for topic changes that the provisioner cannot apply, and for topics and users that are no
- * longer declared.
- */
+/** Checks for topic changes that the provisioner cannot apply, or that put records at risk. */
 record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+  private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
   void checkChanges() {
+    List<TopicDifference> topics = TopicDifference.between(before, after);
+    new RetentionChange(before, after, topics, breaking).checkLoweredDefaults();
+    new TopicRetentionTransitions(before, after, breaking).checkChanges(topics);
+    List<TopicDifference> changed = ofKind(DifferenceKind.CHANGED, topics);
+    checkPartitions(changed);
+    changed.forEach(this::checkReplicas);
+    changed.forEach(this::checkDisabledTiering);
+    checkDeletions(ofKind(DifferenceKind.DELETED, topics));
+    checkUndeclared(
+        ofKind(DifferenceKind.UNDECLARED, topics), ofKind(DifferenceKind.ADDED, topics));
+  }
+
+  private static List<TopicDifference> ofKind(DifferenceKind kind, List<TopicDifference> topics) {
+    return topics.stream().filter(topic -> topic.kind() == kind).toList();
+  }
+
+  private static SourceLocation committedLocationOf(TopicDifference topic) {
+    return topic.before().orElseThrow().line().location();
+  }
+
+  private void checkPartitions(List<TopicDifference> topics) {
     List<String> reordered = new ArrayList<>();
-    for (StateLine was : declared(Kind.TOPIC)) {
-      after
-          .desiredState()
-          .find(Kind.TOPIC, was.name())
-          .filter(now -> !now.isAbsent())
-          .ifPresent(now -> compareTopic(was.name(), was, now, reordered));
+    for (TopicDifference topic : topics) {
+      DeclaredTopic was = topic.before().orElseThrow();
+      int count = topic.changedPartitions().orElse(was.partitions());
+      boolean isCompacted = was.retention().isCompacted()
+          || topic.after().orElseThrow().retention().isCompacted();
+      if (count < was.partitions()) {
+        breaking.reportChange(
+            PARTITIONS_DECREASED,
+            was.line().location(),
+            "the partition count of topic \"%s\" drops from %s to %s, but Kafka cannot remove partitions"
+                .formatted(topic.name(), was.partitions(), count),
+            ("set the topic's \"partitions\" field back to %s. If you need fewer partitions,"
+                    + " declare a new topic with another name and copy the records to it")
+                .formatted(was.partitions()));
+      } else if (count > was.partitions() && isCompacted) {
+        breaking.reportChange(
+            PARTITIONS_INCREASED,
+            was.line().location(),
+            "the partition count of the compacted topic \"%s\" rises from %s to %s. Most keys move to another partition, and their outdated values stay in the old partition forever"
+                .formatted(topic.name(), was.partitions(), count),
+            ("set the topic's \"partitions\" field back to %s. If you need more partitions, "
+                    + "declare a new topic with another name and copy the records to it")
+                .formatted(was.partitions()));
+      } else if (count > was.partitions()) {
+        reordered.add("topic \"%s\" (from %s to %s partitions)"
+            .formatted(topic.name(), was.partitions(), count));
+      }
     }
     if (!reordered.isEmpty()) {
       breaking.addStep(
@@ -38,80 +79,19 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
                   + "partitions, so records with the same key may be read out of order during the change")
               .formatted(String.join(", ", reordered)));
     }
-    reportRemovedDeclarations(
-        Kind.TOPIC,
-        TOPIC_DROPPED,
-        "Removing a topic from kafka.yaml does not delete it, so it stays in the cluster with"
-            + " all its records",
-        "to keep the records, do nothing. To delete a topic and its records "
-            + "permanently, list it in spec.topics with \"state: absent\"");
-    reportRemovedDeclarations(
-        Kind.USER,
-        USER_DROPPED,
-        "Removing a user from kafka.yaml does not delete it, so its credentials and ACLs still work",
-        "to delete a user, list it in spec.users with \"state: absent\"");
   }
 
-  /** Returns the committed topics or users that are not declared absent, sorted by name. */
-  private List<StateLine> declared(Kind kind) {
-    return before.desiredState().lines(kind).stream()
-        .filter(line -> !line.isAbsent())
-        .sorted(Comparator.comparing(StateLine::name))
-        .toList();
-  }
-
-  /**
-   * Reports, in a single finding, all the topics or all the users that were removed from
-   * kafka.yaml.
-   */
-  private void reportRemovedDeclarations(Kind kind, Rule rule, String consequence, String help) {
-    List<StateLine> dropped = declared(kind).stream()
-        .filter(line -> !after.desiredState().has(kind, line.name()))
-        .toList();
-    if (!dropped.isEmpty()) {
-      breaking.reportChange(
-          rule,
-          dropped.get(0).location(),
-          "kafka.yaml no longer declares the %s%s %s. %s"
-              .formatted(
-                  kind.token(),
-                  dropped.size() == 1 ? "" : "s",
-                  BrokerTransitions.joinAbbreviated(
-                      dropped.stream().map(line -> Texts.quote(line.name())).toList()),
-                  consequence),
-          help);
-    }
-  }
-
-  private void compareTopic(String name, StateLine was, StateLine now, List<String> reordered) {
-    OptionalInt partitions = was.number(StateLine.PARTITIONS);
-    OptionalInt fewer = now.number(StateLine.PARTITIONS);
-    if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {
-      breaking.reportChange(
-          PARTITIONS_DECREASED,
-          was.location(),
-          "the partition count of topic \"%s\" drops from %s to %s, but Kafka cannot remove partitions"
-              .formatted(name, partitions.getAsInt(), fewer.getAsInt()),
-          ("set the topic's \"partitions\" field back to %s. If you need fewer partitions,"
-                  + " declare a new topic with another name and copy the records to it")
-              .formatted(partitions.getAsInt()));
-    }
-    int present = partitions.orElse(defaultPartitionCount(before));
-    if (fewer.orElse(0) > present) {
-      checkPartitionIncrease(name, present, fewer.getAsInt(), was, now).ifPresent(reordered::add);
-    }
-    int replicas = was.number(StateLine.REPLICAS)
-        .orElse(
-            Digits.parseOrMinusOne(before.explicitSetting("default.replication.factor", ""), 4));
-    int lower = now.number(StateLine.REPLICAS).orElse(replicas);
+  private void checkReplicas(TopicDifference topic) {
+    int replicas = topic.before().orElseThrow().replicas();
+    int lower = topic.changedReplicas().orElse(replicas);
     if (lower < replicas) {
       breaking.reportChange(
           REPLICATION_CHANGED,
-          was.location(),
+          committedLocationOf(topic),
           ("the replication factor of topic \"%s\" drops from %s to %s. The surplus "
                   + "replicas are deleted when you deploy this change, so %s")
               .formatted(
-                  name,
+                  topic.name(),
                   replicas,
                   lower,
                   lower == 1
@@ -121,37 +101,72 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     }
   }
 
-  /**
-   * Handles a partition increase, which moves most keys to new partitions. For a compacted topic,
-   * this method reports a finding. For other topics, it returns a description for the manual step
-   * that warns about record order.
-   */
-  private Optional<String> checkPartitionIncrease(
-      String name, int partitions, int newPartitions, StateLine was, StateLine now) {
-    if (!isCompacted(was, before) && !isCompacted(now, after)) {
-      return Optional.of(
-          "topic \"%s\" (from %s to %s partitions)".formatted(name, partitions, newPartitions));
+  private void checkDisabledTiering(TopicDifference topic) {
+    boolean isDisabled =
+        topic.losses().stream().anyMatch(loss -> loss.limit() == RetentionLimit.REMOTE);
+    if (isDisabled
+        && !Boolean.parseBoolean(topic.after().orElseThrow().config().get(DELETE_ON_DISABLE))) {
+      breaking.reportChange(
+          DELETION_DISABLED,
+          committedLocationOf(topic),
+          "this change turns off tiered storage for topic \"%s\", which Kafka rejects unless it may delete the uploaded records"
+              .formatted(topic.name()),
+          "to keep the uploaded records, set \"remote.storage.enable: true\" in the topic's config. To delete them, add \"%s: true\""
+              .formatted(DELETE_ON_DISABLE));
+    }
+  }
+
+  private void checkDeletions(List<TopicDifference> deleted) {
+    // The active controller decides, so the value on a node that is only a broker has no effect.
+    boolean isDisabled = after.nodes(Role.CONTROLLER).values().stream()
+        .anyMatch(
+            node -> !node.declaredConfig().booleanValue("delete.topic.enable").orElse(true));
+    if (!isDisabled || deleted.isEmpty() || before.nodes().isEmpty()) {
+      return;
     }
     breaking.reportChange(
-        PARTITIONS_INCREASED,
-        was.location(),
-        "the partition count of the compacted topic \"%s\" rises from %s to %s. Most keys move to another partition, and their outdated values stay in the old partition forever"
-            .formatted(name, partitions, newPartitions),
-        ("set the topic's \"partitions\" field back to %s. If you need more partitions, "
-                + "declare a new topic with another name and copy the records to it")
-            .formatted(partitions));
-    return Optional.empty();
+        DELETION_DISABLED,
+        deleted
+            .get(0)
+            .before()
+            .map(topic -> topic.line().location())
+            .orElseGet(() -> IndexedBundle.configLocationOf(
+                before.nodes().values().iterator().next())),
+        "this change deletes %s, but delete.topic.enable is false, so Kafka would reject the deletion"
+            .formatted(RetentionTexts.nameTopics(
+                deleted.stream().map(TopicDifference::name).toList())),
+        "to keep the records, remove \"state: absent\". To delete them, remove delete.topic.enable from kafka.yaml, which restarts the Kafka pods");
   }
 
-  private static int defaultPartitionCount(IndexedBundle cluster) {
-    int partitions = Digits.parseOrMinusOne(cluster.explicitSetting("num.partitions", ""), 9);
-    return partitions < 0 ? 1 : partitions;
-  }
-
-  private static boolean isCompacted(StateLine topic, IndexedBundle cluster) {
-    return topic
-        .settings()
-        .getOrDefault("cleanup.policy", cluster.explicitSetting("log.cleanup.policy", ""))
-        .contains("compact");
+  private void checkUndeclared(List<TopicDifference> undeclared, List<TopicDifference> added) {
+    Map<String, String> addedByMetricName = new HashMap<>();
+    added.forEach(topic -> addedByMetricName.put(Topic.metricNameOf(topic.name()), topic.name()));
+    List<TopicDifference> dropped = new ArrayList<>();
+    for (TopicDifference topic : undeclared) {
+      String colliding = addedByMetricName.get(Topic.metricNameOf(topic.name()));
+      if (colliding == null) {
+        dropped.add(topic);
+        continue;
+      }
+      breaking.reportChange(
+          RENAMED_TOPIC_COLLIDES,
+          committedLocationOf(topic),
+          "Kafka would reject the new topic \"%s\", because topic \"%s\" stays in the cluster and the names differ only in '.' and '_'"
+              .formatted(colliding, topic.name()),
+          "give the new topic another name, such as \"%s\". If you no longer need the records of \"%s\", you can instead list it with \"state: absent\""
+              .formatted(colliding.replaceAll("[._]", "-"), topic.name()));
+    }
+    if (!dropped.isEmpty()) {
+      breaking.reportChange(
+          TOPIC_DROPPED,
+          committedLocationOf(dropped.get(0)),
+          "kafka.yaml no longer declares the %s %s. Removing a topic from kafka.yaml does not delete it, so it stays in the cluster with all its records"
+              .formatted(
+                  dropped.size() == 1 ? "topic" : "topics",
+                  BrokerTransitions.joinAbbreviated(
+                      dropped.stream().map(topic -> Texts.quote(topic.name())).toList())),
+          "to keep the records, do nothing. To delete a topic and its records "
+              + "permanently, list it in spec.topics with \"state: absent\"");
+    }
   }
 }

@@ -28,6 +28,12 @@ public final class TransitionRules {
   public static final Rule RETENTION_LOWERED = registerRule("KK9517");
   public static final Rule OLD_CLIENTS_REJECTED = registerRule("KK9520");
   public static final Rule PARTITIONS_INCREASED = registerRule("KK9521");
+  public static final Rule RETENTION_SETTING_REMOVED = registerRule("KK9522");
+  public static final Rule RETENTION_NEEDS_TWO_COMMITS = registerRule("KK9523");
+  public static final Rule RENAMED_TOPIC_COLLIDES = registerRule("KK9524");
+  public static final Rule DEFAULT_GROUP_REVOKED = registerRule("KK9525");
+  public static final Rule BACKUP_NAME_CHANGED = registerRule("KK9526");
+  public static final Rule DELETION_DISABLED = registerRule("KK9527");
   public static final Rule NEW_CLUSTER_WITHOUT_BOOTSTRAP = registerRule("KK2121");
   public static final Rule REFORMAT_LEFT_ON = registerRule("KK2119");
   public static final Rule CLIENT_LISTENER_CHANGED = registerRule("KK9512");

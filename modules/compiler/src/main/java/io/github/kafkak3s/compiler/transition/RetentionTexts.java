@@ -1,0 +1,54 @@
+package io.github.kafkak3s.compiler.transition;
+
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.RetentionLimit;
+import io.github.kafkak3s.core.kafka.TopicRetention.Change;
+import java.util.List;
+import java.util.Map;
+
+/** Formats topics, losses and settings for the findings about retention. */
+final class RetentionTexts {
+  private static final long DAY_MILLIS = 86_400_000;
+
+  private RetentionTexts() {}
+
+  /** Returns a phrase such as {@code the topics "a" and "b"}. */
+  static String nameTopics(List<String> names) {
+    return (names.size() == 1 ? "topic " : "the topics ")
+        + BrokerTransitions.joinAbbreviated(names.stream().map(Texts::quote).toList());
+  }
+
+  /** Returns a clause such as "the retention time drops from 365 days to 7 days". */
+  static String describeLosses(List<Change> losses) {
+    return String.join(
+        ", and ", losses.stream().map(RetentionTexts::describeLoss).toList());
+  }
+
+  private static String describeLoss(Change loss) {
+    if (loss.limit() == RetentionLimit.REMOTE) {
+      return "tiered storage is turned off";
+    }
+    if (loss.limit() == RetentionLimit.VERSIONS && loss.before() == RetentionLimit.UNLIMITED) {
+      return "compaction is turned on, which keeps only the last value of each key";
+    }
+    return "the %s drops from %s to %s"
+        .formatted(loss.limit().label(), loss.describeBefore(), loss.describeAfter());
+  }
+
+  /** Returns settings as quoted lines of kafka.yaml. */
+  static String quoteSettings(Map<String, String> settings) {
+    return Texts.joinWithAnd(settings.entrySet().stream()
+        .map(setting ->
+            "\"" + setting.getKey() + ": " + toYaml(setting.getKey(), setting.getValue()) + "\"")
+        .toList());
+  }
+
+  private static String toYaml(String property, String value) {
+    if (property.endsWith(".ms")
+        && value.matches("[1-9][0-9]{0,12}")
+        && Long.parseLong(value) % DAY_MILLIS == 0) {
+      return Long.parseLong(value) / DAY_MILLIS + "d";
+    }
+    return value.isEmpty() || value.contains(",") ? "[" + value + "]" : value;
+  }
+}

@@ -1,0 +1,126 @@
+package io.github.kafkak3s.compiler.transition;
+
+import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests the findings about retention, users and backups for reverts and for followed advice. */
+class CommitSequenceTest {
+  private static final String FOREVER = "config: {log.retention.ms: -1}";
+
+  private static String ledger(String config) {
+    return "topics: {ledger: {config: {" + config + "}}}";
+  }
+
+  /** Asserts the rules of a change, apart from the simultaneous restart of the two pools. */
+  private static String assertRules(GeneratedCommit before, GeneratedCommit after, String... ids) {
+    List<Finding> findings = after.checkAgainst(before).stream()
+        .filter(finding -> !finding.rule().id().equals("KK9514"))
+        .toList();
+    assertEquals(
+        List.of(ids),
+        findings.stream().map(finding -> finding.rule().id()).sorted().toList(),
+        findings::toString);
+    return findings.toString();
+  }
+
+  @Test
+  void reportsPlainRevertAsHeld() {
+    GeneratedCommit month = first(ledger("retention.ms: 365d")).next(ledger("retention.ms: 30d"));
+    GeneratedCommit year = month.next(ledger("retention.ms: 365d"));
+    assertRules(month, year);
+    assertTrue(assertRules(year, month, "KK9517").contains("will keep the current settings"));
+    assertTrue(assertRules(year, year.next(ledger("retention.ms: 30d")), "KK9517")
+        .contains("Kafka deletes"));
+    assertRules(year, first(ledger("")), "KK9522");
+  }
+
+  @Test
+  void reportsConfirmedDeletionAlthoughKafkaYamlIsUnchanged() {
+    GeneratedCommit held = first(ledger(""));
+    GeneratedCommit confirmed = held.next(ledger("retention.ms: -1")).next(ledger(""));
+    assertTrue(assertRules(held, confirmed, "KK9517").contains("from unlimited to 7 days"));
+  }
+
+  @Test
+  void allowsRemovingSettingOnceItsValueWasWritten() {
+    GeneratedCommit compacted = first(ledger("cleanup.policy: compact"));
+    GeneratedCommit written = compacted.next(ledger("cleanup.policy: delete"));
+    assertRules(compacted, written, "KK9517");
+    assertRules(written, written.next(ledger("")));
+  }
+
+  @Test
+  void allowsMovingRetentionToClusterOnlyIfProvisionerWaits() {
+    GeneratedCommit onTopic = first(ledger("retention.ms: -1"));
+    GeneratedCommit onCluster = onTopic.next(FOREVER, ledger(""));
+    assertRules(onTopic, onCluster);
+    TreeMap<String, String> unguarded = new TreeMap<>(onCluster.bundle().files());
+    unguarded.replaceAll((name, text) -> text.replaceAll("(?m)^ {4}(inherited|replaces) .*\n", ""));
+    assertRules(onTopic, new GeneratedCommit(new Bundle("kafka", unguarded)), "KK9523");
+    assertRules(onCluster, onTopic, "KK9517", "KK9523");
+  }
+
+  @Test
+  void allowsRaisingDefaultWhileTopicKeepsItsRetention() {
+    GeneratedCommit inheriting = first(ledger(""));
+    assertRules(inheriting, inheriting.next(FOREVER, ledger("retention.ms: 7d")));
+  }
+
+  @Test
+  void reportsOverrideOfEnvironment() {
+    String common = ledger("retention.ms: 1d") + "\nenvironments: {prod: {spec: {%s}}}";
+    GeneratedCommit overridden = first(common.formatted(ledger("retention.ms: 5d")));
+    assertRules(overridden, overridden.next(common.formatted("")), "KK9517");
+  }
+
+  @Test
+  void reportsOnlyTieringChangesThatDeleteRecords() {
+    String tiering =
+        "config: {remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: com.example.Segments}";
+    GeneratedCommit tiered =
+        first(tiering, ledger("remote.storage.enable: true, local.retention.ms: 2d"));
+    assertRules(
+        tiered,
+        tiered.next(tiering, ledger("remote.storage.enable: true, local.retention.ms: 1d")));
+    assertRules(tiered, tiered.next(tiering, ledger("")), "KK9522", "KK9527");
+    assertRules(
+        tiered,
+        tiered.next(
+            tiering, ledger("remote.storage.enable: false, remote.log.delete.on.disable: true")),
+        "KK9517");
+  }
+
+  @Test
+  void reportsRemovedUserOnlyIfItKeepsAccess() {
+    String scram = "tls: {secret: tls}\n  authentication: scram-sha-512";
+    GeneratedCommit declared = first(scram, "users: {intern: {reads: [a]}}");
+    assertRules(declared, declared.next(scram, "provisioner: {undeclaredUsers: revoke}"));
+    assertRules(
+        declared,
+        declared.next(scram, "provisioner: {undeclaredUsers: revoke, exemptUsers: [in*]}"),
+        "KK9518");
+  }
+
+  @Test
+  void reportsNewBackupNameAndRepeatedRestore() {
+    String backup = "backup: {repository: \"s3:https://s3.example.com/kafka\", secret: storage}";
+    String restore = "restore: {before: \"2026-01-01T00:00:00Z\"%s}";
+    String prod = "\nenvironments: {prod: {}}";
+    GeneratedCommit plain = first(backup);
+    GeneratedCommit named = plain.next(backup + prod);
+    assertTrue(assertRules(plain, named, "KK9526")
+        .contains("\"kafka/kafka/prod\" instead of \"kafka/kafka\""));
+    assertRules(named, named.next(backup + prod.replace("prod", "live")), "KK9526");
+    GeneratedCommit restored = plain.next(backup, restore.formatted(""));
+    assertRules(restored, restored.next(backup, restore.formatted("") + prod), "KK9526", "KK9526");
+    assertRules(
+        restored, restored.next(backup, restore.formatted(", from: kafka/kafka") + prod), "KK9526");
+  }
+}

@@ -1,0 +1,76 @@
+package io.github.kafkak3s.compiler.transition;
+
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A commit of a cluster with the brokers 0 and 1. To revert, a test uses an earlier instance. */
+public record GeneratedCommit(Bundle bundle) {
+  private static final Path PROJECT = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
+  private static final CommittedBundles NOTHING =
+      CommittedBundles.of(PROJECT.resolve("deploy"), "deploy");
+
+  /** Generates the first commit from additional lines of {@code spec}. */
+  public static GeneratedCommit first(String... spec) {
+    return generate(NOTHING, String.join("\n  ", spec));
+  }
+
+  /** Generates a commit on top of this commit, without checking the change. */
+  public GeneratedCommit next(String... spec) {
+    return generate(asCommitted(), String.join("\n  ", spec));
+  }
+
+  /** Returns the findings of {@code check}. */
+  public List<Finding> checkAgainst(GeneratedCommit deployed) {
+    Findings findings = new Findings();
+    Transitions.compareBundles(deployed.asCommitted(), List.of(bundle), Set.of(), findings);
+    return findings.sorted();
+  }
+
+  public List<String> stateLines() {
+    return StateFile.scan(bundle.files().values()).lines().stream()
+        .map(StateLine::text)
+        .toList();
+  }
+
+  private CommittedBundles asCommitted() {
+    Map<String, Optional<String>> files = new HashMap<>();
+    bundle
+        .files()
+        .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
+    return NOTHING.ofOtherCommit("deploy", files);
+  }
+
+  private static GeneratedCommit generate(CommittedBundles committed, String spec) {
+    String text = """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka}
+        spec:
+          version: 4.3.1
+          clusterId: q3mBf0RzTkSVh7nXw2LdYA
+          podDisruptionBudget: 1
+          nodePools:
+            main: {replicas: 1, firstNodeId: 0, storage: {size: 10Gi}}
+            extra: {replicas: 1, firstNodeId: 1, roles: [broker], storage: {size: 10Gi}}
+          %s
+        """.formatted(spec);
+    Findings findings = new Findings();
+    return new GeneratedCommit(KafkaCompiler.compile(
+            PROJECT, PROJECT.resolve("kafka.yaml"), text, Optional.of(committed), findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()))
+        .bundles()
+        .get(0));
+  }
+}

@@ -1,0 +1,221 @@
+package io.github.kafkak3s.provision;
+
+import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.compiler.transition.GeneratedCommit;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.BareNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deploys generated commits to two brokers, and counts which of a topic's old records remain. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RetentionGuardTest {
+  private static final int RECORDS = 1_000;
+  private static final Duration RECORD_AGE = Duration.ofDays(30);
+  private static final int APPLIED = 0;
+  private static final int WAITING = 1;
+  private static final int HELD = 2;
+  private static final Map<String, String> FOREVER = Map.of("retention.ms", "-1");
+
+  private static PlaintextCluster cluster;
+  private static BareNode leader;
+  private static BareNode otherBroker;
+
+  @TempDir
+  private Path directory;
+
+  @BeforeAll
+  static void startCluster() throws Exception {
+    cluster = new PlaintextCluster();
+    leader = cluster.startBroker(0, RetentionGuardTest::withFrequentRetentionChecks);
+    otherBroker = cluster.startBroker(1).awaitPort(BareNodes.CLIENT_PORT);
+    cluster.awaitBrokers(0, 1);
+    cluster.createTopic("expiring", 0, Map.of("retention.ms", "1"));
+  }
+
+  private static PropertiesLines withFrequentRetentionChecks(PropertiesLines config) {
+    return config
+        .with("log.retention.check.interval.ms", "100")
+        .with("log.initial.task.delay.ms", "0");
+  }
+
+  @AfterAll
+  static void stopCluster() throws IOException {
+    cluster.close();
+  }
+
+  @Test
+  void keepsRecordsOfAdoptedCompactedTopic() throws Exception {
+    createFilledTopic("customers", Map.of("cleanup.policy", "compact"));
+    GeneratedCommit adopted = first(topic("customers", "max.message.bytes: 500000"));
+    assertTrue(deploy(adopted, HELD).contains("set \"cleanup.policy: compact\""));
+    assertEquals(
+        Map.of("cleanup.policy", "compact", "max.message.bytes", "500000"),
+        cluster.overridesOf("customers"));
+    assertRemaining(RECORDS, "customers");
+    deploy(adopted.next(topic("customers", "cleanup.policy: compact")), APPLIED);
+    assertRemaining(RECORDS, "customers");
+  }
+
+  @Test
+  void removesRetentionOnlyWithAcceptedCommit() throws Exception {
+    createFilledTopic("ledger", Map.of("retention.ms", "31536000000"));
+    GeneratedCommit original = first(topic("ledger", ""));
+    GeneratedCommit year = original.next(topic("ledger", "retention.ms: 365d"));
+    deploy(year, APPLIED);
+    GeneratedCommit removed = year.next(topic("ledger", ""));
+    assertEquals("KK9522", removed.checkAgainst(year).get(0).rule().id());
+    deploy(original, HELD);
+    assertRemaining(RECORDS, "ledger");
+    deploy(removed, APPLIED);
+    assertRemaining(0, "ledger");
+  }
+
+  @Test
+  void holdsPlainRevertToCommitThatOnceLoweredTheRetention() throws Exception {
+    cluster.createTopic("reverted", 0, FOREVER);
+    GeneratedCommit lowered =
+        first(topic("reverted", "retention.ms: -1")).next(topic("reverted", "retention.ms: 1d"));
+    deploy(lowered, APPLIED);
+    deploy(lowered.next(topic("reverted", "retention.ms: -1")), APPLIED);
+    writeOldRecords("reverted");
+    deploy(lowered, HELD);
+    assertRemaining(RECORDS, "reverted");
+  }
+
+  @Test
+  void holdsReplacedValueThatIsSetAgainByHandUntilConfirmed() throws Exception {
+    cluster.createTopic("manual", 0, FOREVER);
+    String forever = topic("manual", "retention.ms: -1");
+    String day = topic("manual", "retention.ms: 1d");
+    GeneratedCommit lowered = first(forever).next(day);
+    deploy(lowered, APPLIED);
+    new DynamicConfigs(cluster.admin()).alter(DynamicConfigs.topicResource("manual"), FOREVER);
+    cluster.awaitMetadataOnAllBrokers();
+    writeOldRecords("manual");
+    assertTrue(deploy(lowered, HELD).contains("set \"retention.ms: -1\""));
+    assertRemaining(RECORDS, "manual");
+    deploy(lowered.next(forever).next(day), APPLIED);
+    assertRemaining(0, "manual");
+  }
+
+  @Test
+  void appliesReductionAfterSkippedCommits() throws Exception {
+    createFilledTopic("skipped", FOREVER);
+    deploy(
+        first(topic("skipped", "retention.ms: -1"))
+            .next(topic("skipped", "retention.ms: 90d"))
+            .next(topic("skipped", "retention.ms: 10d"))
+            .next(topic("skipped", "retention.ms: 10d, max.message.bytes: 500000")),
+        APPLIED);
+    assertRemaining(0, "skipped");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void removesOverrideOnlyWhenEveryBrokerRunsWithTheNewDefault() throws Exception {
+    createFilledTopic("orders", FOREVER);
+    GeneratedCommit moved = first(topic("orders", "retention.ms: -1"))
+        .next(topic("orders", "").replace("log.retention.bytes", "log.retention.ms"));
+    assertTrue(deploy(moved, WAITING).contains("broker 0 still has a default"));
+    assertRemaining(RECORDS, "orders");
+    otherBroker.stop();
+    startWithUnlimitedRetention(leader.stop());
+    cluster.awaitBrokers(0);
+    assertTrue(deploy(moved, WAITING).contains("broker 1 is down"));
+    startWithUnlimitedRetention(otherBroker);
+    cluster.awaitBrokers(0, 1);
+    deploy(moved, APPLIED);
+    assertEquals(Map.of(), cluster.overridesOf("orders"));
+    assertRemaining(RECORDS, "orders");
+  }
+
+  private static void startWithUnlimitedRetention(BareNode broker) throws Exception {
+    broker.configure(broker.options().with("log.retention.ms", "-1")).startAndAwaitClientPort();
+  }
+
+  private static String topic(String name, String config) {
+    return "config: {log.retention.bytes: -1}\n  topics: {" + name + ": {partitions: 1, config: {"
+        + config + "}}}";
+  }
+
+  /** Runs one pass of the provisioner, and returns its output. */
+  private String deploy(GeneratedCommit commit, int exitCode) throws Exception {
+    Path state = Files.write(directory.resolve("cluster.state"), commit.stateLines());
+    Path client = Files.writeString(
+        directory.resolve("client.properties"), "bootstrap.servers=" + cluster.addressOf(0));
+    List<String> output = ProvisionerRun.inTestJvm(
+            List.of("--once", state.toString(), client.toString()), directory.resolve("log"))
+        .awaitExit(exitCode);
+    cluster.awaitMetadataOnAllBrokers();
+    return String.join("\n", output);
+  }
+
+  private static void createFilledTopic(String topic, Map<String, String> config) throws Exception {
+    cluster.createTopic(topic, 0, config);
+    writeOldRecords(topic);
+    assertEquals(RECORDS, countRecords(topic));
+  }
+
+  private static void writeOldRecords(String topic) throws Exception {
+    long end = offset(topic, OffsetSpec.latest());
+    long timestamp = System.currentTimeMillis() - RECORD_AGE.toMillis();
+    try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+        Map.of("bootstrap.servers", cluster.addressOf(0)),
+        new StringSerializer(),
+        new StringSerializer())) {
+      for (int key = 0; key < RECORDS; key++) {
+        var unused = producer.send(new ProducerRecord<>(topic, 0, timestamp, "key" + key, "value"));
+      }
+    }
+    assertEquals(end + RECORDS, offset(topic, OffsetSpec.latest()));
+  }
+
+  /** Counts the records after a complete retention check, which lies between three expiries. */
+  private static void assertRemaining(int expected, String topic) throws Exception {
+    for (int expiry = 0; expiry < 3; expiry++) {
+      writeOldRecords("expiring");
+      PlaintextCluster.awaitUntil("Kafka enforces retention", () -> countRecords("expiring") == 0);
+    }
+    assertEquals(expected, countRecords(topic));
+  }
+
+  private static long countRecords(String topic) throws Exception {
+    return offset(topic, OffsetSpec.latest()) - offset(topic, OffsetSpec.earliest());
+  }
+
+  private static long offset(String topic, OffsetSpec spec) throws Exception {
+    TopicPartition partition = new TopicPartition(topic, 0);
+    return cluster
+        .admin()
+        .listOffsets(Map.of(partition, spec))
+        .partitionResult(partition)
+        .get()
+        .offset();
+  }
+}
