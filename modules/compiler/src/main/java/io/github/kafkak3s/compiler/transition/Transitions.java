@@ -276,11 +276,12 @@ public final class Transitions {
       kept.checkChanges();
     }
     keptMinIsr = kept.findRetainedMinIsr();
-    new RetentionChange(before, after, breaking).checkLoweredLimits();
     if (!cannotGrow) {
       new ListenerTransitions(before, after, breaking).checkChanges();
     }
     new TopicTransitions(before, after, breaking).checkChanges();
+    new UserTransitions(before, after, breaking).checkChanges();
+    new BackupTransitions(before, after, breaking).checkChanges();
     addCreateSecretsSteps("before you deploy this change, ", before.missingSecretNames(), after);
     removed.collectRemovals(before, after, breaking);
     if (!cannotGrow) {
