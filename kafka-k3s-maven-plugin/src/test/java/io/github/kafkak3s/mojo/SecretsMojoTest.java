@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.startsWith;
+import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
@@ -67,26 +68,25 @@ class SecretsMojoTest {
   void printsWrittenSecretsAndCommandsToApplyThem(SecretsMojo secrets) throws Exception {
     String directory = configureSecretsDirectory(secrets);
     secrets.execute();
+    List<String> lines = mockingDetails(log).getInvocations().stream()
+        .map(call -> call.getArguments()[0].toString())
+        .toList();
+    assertEquals(
+        List.of(
+            "To create the Secrets of orders, run:",
+            "  kubectl create -f %1$s/orders-ca.yaml && kubectl create -f %1$s/orders-tls.yaml -f %1$s/orders-user-shop.yaml"
+                .formatted(directory),
+            ""),
+        lines.subList(0, 3));
     verify(log)
-        .info("Wrote these Secrets to " + directory
-            + ", readable only by you: orders-tls, orders-user-shop");
-    verify(log)
-        .info(
-            "To create the Secrets in the cluster, run: kubectl create -f %1$s/orders-ca.yaml && kubectl create -f %1$s/orders-tls.yaml -f %1$s/orders-user-shop.yaml"
-                .formatted(directory));
-    verify(log)
-        .info("To keep the Secrets in Git instead, encrypt each file with one of these"
-            + " commands, and list the result under extraManifests in kafka.yaml:");
-    verify(log).info("  kubeseal -o yaml < " + directory + "/orders-tls.yaml > sealed.yaml");
-    verify(log)
-        .info("  sops encrypt --encrypted-regex '^(data|stringData)$' " + directory
-            + "/orders-tls.yaml > encrypted.yaml");
+        .info(startsWith("Wrote these Secrets to " + directory
+            + ", readable only by you: orders-tls, orders-user-shop"));
     verify(log).warn(startsWith("orders-ca is a new certificate authority"));
 
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
     String file = directory + "/orders-user-shop.yaml";
-    verify(log).info("To create the Secrets in the cluster, run: kubectl create -f " + file);
+    verify(log).info("  kubectl create -f " + file);
     verify(log)
         .info("To replace Secrets that already exist in the cluster, run: kubectl replace -f "
             + file);
@@ -113,12 +113,12 @@ class SecretsMojoTest {
     secrets.execute();
     verify(log, never()).info(back);
     secrets.execute();
-    verify(log).info(back);
+    verify(log).info("Kept the existing Secrets in " + directory + ". " + back);
     // Simulate a user that was added later.
     Files.delete(temporary.resolve("orders/orders-user-shop.yaml"));
     secrets.execute();
-    verify(log, times(2)).info(back);
-    verify(log, times(3)).info(startsWith("If kubectl reports that namespace orders is not found"));
+    verify(log).info(back);
+    verify(log, times(2)).info(startsWith("If kubectl reports that namespace orders is not found"));
   }
 
   @Test

@@ -24,7 +24,11 @@ import java.util.Optional;
  * @param isRepositoryNew whether the user declared that no backup has been made yet
  */
 record BackupPasswordStep(
-    CompileStep step, List<Cluster> clusters, File secretsDirectory, boolean isRepositoryNew) {
+    CompileStep step,
+    List<Cluster> clusters,
+    File secretsDirectory,
+    boolean isRepositoryNew,
+    SecretsOutput output) {
   void run(Cluster cluster, List<String> failures) {
     Path directory = secretOf(cluster).directory();
     String shown = step.paths().displayPath(directory);
@@ -43,14 +47,12 @@ record BackupPasswordStep(
     backupOf(cluster)
         .spec()
         .optionalValue(BackupSpec.SECRET)
-        .ifPresent(name -> step.log()
-            .info("Create the Secret " + name
-                + " yourself, with the credentials of the backup storage. For instructions, run"
-                + " mvn kafka-k3s:explain -Dpage=backup"));
+        .ifPresent(name -> output.info("Create the Secret " + name
+            + " yourself, with the credentials of the backup storage. For instructions, run"
+            + " mvn kafka-k3s:explain -Dpage=backup"));
   }
 
   private void createPasswordIfMissing(Cluster cluster) throws IOException {
-    TaskLog log = step.log();
     BackupPasswordSecret secret = secretOf(cluster);
     String file = BuildModule.quoteIfNeeded(
         step.paths().displayPath(secret.directory().resolve(secret.fileName())));
@@ -64,37 +66,35 @@ record BackupPasswordStep(
     String sharing = cluster.directory() + " shares its backup repository with "
         + String.join(", ", others.stream().map(Cluster::directory).toList());
     if (secret.exists()) {
-      log.info("Kept the existing backup password in " + file);
+      output.info("Kept the existing backup password in " + file);
       if (shared.isPresent() && !secret.read().orElse(shared.get()).equals(shared.get())) {
-        log.warn(
+        output.warn(
             sharing + ", but has a different backup password. Only the password of the first backup"
                 + " opens the repository. Use that password for all of these clusters, or give"
                 + " each cluster its own repository");
       }
     } else if (backupOf(cluster).restore().isPresent()) {
-      log.warn("No backup password was created, because the restore needs the original password."
+      output.warn("No backup password was created, because the restore needs the original password."
           + useCopy);
     } else if (shared.isPresent()) {
       secret.create(shared.get());
-      log.info(
-          "Wrote the shared backup password. To create its Secret, run: kubectl create -f " + file);
-      log.warn(
+      output.command("kubectl create -f " + file);
+      output.warn(
           sharing + ". These clusters therefore use the same password, and can read and delete each"
               + " other's backups. To prevent that, set backup.repository in each environment");
     } else if (!isRepositoryNew
         && (mayBeDeployed(cluster) || others.stream().anyMatch(this::mayBeDeployed))) {
-      log.warn("No backup password was created, because the repository of " + cluster.directory()
+      output.warn("No backup password was created, because the repository of " + cluster.directory()
           + " may already have backups, which only the original password opens." + useCopy);
-      log.info("Only if no backup has ever been made, create a new password with: "
+      output.info("Only if no backup has ever been made, create a new password with: "
           + step.module().rerunCommand("secrets", "newBackupPassword"));
     } else {
       secret.create(Passwords.random());
-      log.info("Wrote a new backup password. To create its Secret, run: kubectl create -f " + file);
-      log.warn(
+      output.command("kubectl create -f " + file);
+      output.warn(
           "Keep a copy of " + file + " outside the cluster, such as in a password manager."
               + " No backup can be restored without this password, and mvn clean deletes the local file");
-      log.info("If kubectl reports AlreadyExists, the cluster already has a backup password."
-          + " In that case, delete the"
+      output.info("If kubectl reports AlreadyExists for the backup password, delete the"
           + " new file, and keep your earlier copy");
     }
   }

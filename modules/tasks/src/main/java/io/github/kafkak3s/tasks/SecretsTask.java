@@ -39,8 +39,6 @@ public record SecretsTask(
         .flatMap(file -> LocalSecrets.resolveCluster(file).stream())
         .filter(cluster -> cluster.backup().isPresent())
         .toList();
-    BackupPasswordStep passwords =
-        new BackupPasswordStep(step, withBackups, secretsDirectory, newBackupPassword);
     for (Bundle bundle : compilation.get().bundles()) {
       Optional<LocalSecrets> files =
           LocalSecrets.of(step, compilation.get(), bundle, secretsDirectory);
@@ -50,8 +48,12 @@ public record SecretsTask(
       if (files.isEmpty() && withBackup.isEmpty()) {
         log.info(bundle.directory() + " needs no Secret, because kafka.yaml does not enable tls");
       }
-      files.ifPresent(each -> writeClusterSecrets(each, failures));
+      SecretsOutput output = new SecretsOutput();
+      BackupPasswordStep passwords =
+          new BackupPasswordStep(step, withBackups, secretsDirectory, newBackupPassword, output);
+      files.ifPresent(each -> writeClusterSecrets(each, output, failures));
       withBackup.ifPresent(cluster -> passwords.run(cluster, failures));
+      output.print(bundle.directory(), log);
     }
     if (!failures.isEmpty()) {
       throw new TaskFailureException(String.join("\n", failures));
@@ -62,7 +64,8 @@ public record SecretsTask(
    * Writes one environment's Secrets. Collects failures so that other environments are still
    * processed.
    */
-  private void writeClusterSecrets(LocalSecrets files, List<String> failures) {
+  private void writeClusterSecrets(
+      LocalSecrets files, SecretsOutput output, List<String> failures) {
     String shown = files.displayName();
     if (Files.exists(files.path().resolve("kustomization.yaml"))) {
       failures.add("No Secret was written to " + shown
@@ -80,11 +83,13 @@ public record SecretsTask(
     }
     try {
       if (UserCertificates.areIssuedByCertManager(files.cluster().security().orElseThrow())) {
-        writeUserCertificates(files);
+        writeUserCertificates(files, output);
       } else {
-        printResult(files, directory.generateMissingSecrets());
+        printResult(files, directory.generateMissingSecrets(), output);
       }
-      printNamespaceHints(files.cluster(), directory.userSecretNamespaces());
+      if (output.hasCommands()) {
+        printNamespaceHints(files.cluster(), directory.userSecretNamespaces(), output);
+      }
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.describeError(e));
     } catch (GeneralSecurityException e) {
@@ -93,46 +98,48 @@ public record SecretsTask(
     }
   }
 
-  private void writeUserCertificates(LocalSecrets files) throws IOException {
+  private static void writeUserCertificates(LocalSecrets files, SecretsOutput output)
+      throws IOException {
     UserCertificates certificates = new UserCertificates(files.cluster());
     List<String> written = certificates.writeManifests(files.path());
     if (written.isEmpty()) {
-      log.info(files.cluster().directory() + NO_USERS_MESSAGE);
+      output.info(files.cluster().directory() + NO_USERS_MESSAGE);
       return;
     }
     String shown = files.displayName();
-    log.info("Wrote the files of these users to " + shown + ": " + String.join(", ", written));
-    log.info("Each file has a user's client settings and a Certificate, for which"
-        + " cert-manager creates the private key. The files are not confidential. To"
-        + " apply them, run: kubectl apply -f "
-        + BuildModule.quoteIfNeeded(shown));
+    output.info("Wrote the files of these users to " + shown + ": " + String.join(", ", written));
+    output.info("Each file has a user's client settings and a Certificate, for which"
+        + " cert-manager creates the private key. The files are not confidential");
+    output.command("kubectl apply -f " + BuildModule.quoteIfNeeded(shown));
     for (String namespace : certificates.namespacesWithoutIssuer()) {
-      log.warn("The issuer signs only in namespace " + files.cluster().namespace()
+      output.warn("The issuer signs only in namespace " + files.cluster().namespace()
           + ", so the users in namespace " + namespace
           + " get no certificate. Use a ClusterIssuer, which signs in all namespaces");
     }
   }
 
-  private void printNamespaceHints(Cluster cluster, List<String> clientNamespaces) {
-    log.info("If kubectl reports that namespace " + cluster.namespace()
+  private static void printNamespaceHints(
+      Cluster cluster, List<String> clientNamespaces, SecretsOutput output) {
+    output.info("If kubectl reports that namespace " + cluster.namespace()
         + " is not found, apply the manifests first, or let Argo CD or Flux do it");
     for (String namespace : clientNamespaces) {
-      log.info("The manifests do not create the clients' namespace " + namespace
+      output.info("The manifests do not create the clients' namespace " + namespace
           + ". If it does not exist, create it: kubectl create namespace " + namespace);
     }
   }
 
-  private void printResult(LocalSecrets files, SecretDirectory.Result result) {
+  private static void printResult(
+      LocalSecrets files, SecretDirectory.Result result, SecretsOutput output) {
     String shown = files.displayName();
     Cluster cluster = files.cluster();
     for (String name : result.secretsWithOtherCa()) {
-      log.warn("Secret " + name
+      output.warn("Secret " + name
           + " trusts a different CA than the brokers, so its clients cannot connect. Delete "
           + shown + "/" + name
           + ".yaml and run the secrets goal again. Then replace the Secret in the cluster");
     }
     for (String name : result.passwordMismatches()) {
-      log.warn("The password in Secret " + name
+      output.warn("The password in Secret " + name
           + " differs from the password in its client files, so Kafka rejects clients that"
           + " use those files. In " + shown + "/" + name
           + ".yaml, remove every key except password from stringData or data. Then run the"
@@ -140,37 +147,38 @@ public record SecretsTask(
     }
     String certificate = BuildModule.quoteIfNeeded(
         files.module().paths().displayPath(files.committedCa().file()));
-    if (result.wroteCaCertificate()) {
-      log.info("Commit " + certificate
-          + ", which is the cluster's public CA certificate. With that file in Git, the"
-          + " secrets goal does not create a second CA on another computer");
-    }
     if (result.createdSecrets().isEmpty() && result.existingSecrets().isEmpty()) {
-      log.info(cluster.directory() + NO_USERS_MESSAGE);
+      output.info(cluster.directory() + NO_USERS_MESSAGE);
       return;
     }
+    String recreate = "To create all missing Secrets, for example after the namespace was deleted,"
+        + " run: kubectl create -f " + BuildModule.quoteIfNeeded(shown);
     if (result.createdSecrets().isEmpty()) {
-      log.info("All Secrets already exist in " + shown
-          + ", and were kept. To renew a Secret, delete its file and run the secrets goal again");
+      output.info("Kept the existing Secrets in " + shown + ". " + recreate);
     } else {
-      printWritten(files, result, certificate);
+      printWritten(files, result, certificate, output);
+      if (!result.existingSecrets().isEmpty()) {
+        output.info(recreate);
+      }
     }
-    if (!result.existingSecrets().isEmpty()) {
-      log.info("To create all missing Secrets, for example after the namespace was deleted,"
-          + " run: kubectl create -f " + BuildModule.quoteIfNeeded(shown));
+    if (result.wroteCaCertificate()) {
+      output.info("Commit the public CA certificate " + certificate
+          + ", so that no other computer creates a second CA");
     }
     if (result.lacksCa()) {
-      log.warn("The issuer's CA certificate is not in " + shown + ", so new Secrets lack ca.crt."
+      output.warn("The issuer's CA certificate is not in " + shown + ", so new Secrets lack ca.crt."
           + " When cert-manager has issued the broker certificate, fetch the CA with the"
           + " following command. Then run the secrets goal again to add ca.crt:");
-      log.warn("  " + files.directory(false).fetchCaCommand(BuildModule.quoteIfNeeded(shown)));
+      output.warn("  " + files.directory(false).fetchCaCommand(BuildModule.quoteIfNeeded(shown)));
     }
   }
 
-  private void printWritten(LocalSecrets files, SecretDirectory.Result result, String certificate) {
+  private static void printWritten(
+      LocalSecrets files, SecretDirectory.Result result, String certificate, SecretsOutput output) {
     String shown = files.displayName();
-    log.info("Wrote these Secrets to " + shown + ", readable only by you: "
-        + String.join(", ", result.createdSecrets()));
+    output.info("Wrote these Secrets to " + shown + ", readable only by you: "
+        + String.join(", ", result.createdSecrets())
+        + ". To encrypt them for Git, see docs/security.md#store-secrets-in-git");
     UnaryOperator<String> file = name -> BuildModule.quoteIfNeeded(shown + "/" + name + ".yaml");
     List<String> written = result.createdSecrets().stream().map(file).toList();
     String all = String.join(" -f ", written);
@@ -180,27 +188,20 @@ public record SecretsTask(
         .createdCaSecret()
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")
         .orElse("");
-    log.info(
-        "To create the Secrets in the cluster, run: " + authority + "kubectl create -f " + all);
+    output.command(authority + "kubectl create -f " + all);
     if (result.createdCaSecret().isEmpty()) {
-      log.info(
+      output.info(
           "To replace Secrets that already exist in the cluster, run: kubectl replace -f " + all);
     }
-    log.info("To keep the Secrets in Git instead, encrypt each file with one of these"
-        + " commands, and list the result under extraManifests in kafka.yaml:");
-    log.info("  kubeseal -o yaml < " + written.get(0) + " > sealed.yaml");
-    log.info("  sops encrypt --encrypted-regex '^(data|stringData)$' " + written.get(0)
-        + " > encrypted.yaml");
     if (result.createdCaSecret().isPresent()) {
-      log.warn(result.createdCaSecret().get()
+      output.warn(result.createdCaSecret().get()
           + " is a new certificate authority (CA). Its private key gives full access to the"
           + " Kafka cluster, and is needed to add users and renew certificates. Apply or"
           + " encrypt this Secret too, because mvn clean deletes the local file");
-      log.info("If kubectl reports AlreadyExists, the cluster already has a different CA. In"
-          + " that case, delete the new files and fetch the cluster's Secrets with the"
-          + " following commands. Then run the secrets goal again:");
-      log.info("  rm %s/*.yaml %s".formatted(BuildModule.quoteIfNeeded(shown), certificate));
-      log.info("  " + files.fetchCommand());
+      output.info(
+          ("If kubectl reports AlreadyExists, the cluster already has a different CA. Fetch its"
+                  + " Secrets, and then run the secrets goal again: rm %s/*.yaml %s && %s")
+              .formatted(BuildModule.quoteIfNeeded(shown), certificate, files.fetchCommand()));
     }
   }
 
