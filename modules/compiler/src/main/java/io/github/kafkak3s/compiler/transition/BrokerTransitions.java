@@ -169,23 +169,17 @@ record BrokerTransitions(IndexedBundle before, IndexedBundle after, BreakingChan
     List<String> sets = new ArrayList<>();
     for (Map.Entry<String, K8sObject> set : before.statefulSets().entrySet()) {
       K8sObject next = after.statefulSets().get(set.getKey());
-      if (next != null
-          && !Transitions.haveEqualValuesAt(
-              set.getValue().node(), next.node(), "spec", "template")) {
+      if (next != null && Transitions.changesPodTemplate(set.getValue(), next)) {
         sets.add(set.getKey());
       }
     }
-    if (sets.isEmpty()) {
+    if (sets.isEmpty() || after.hasRestarter()) {
       return;
     }
     String restart = "this change restarts the pods of the StatefulSet%s %s"
         .formatted(
             sets.size() == 1 ? "" : "s",
             joinAbbreviated(sets.stream().map(Texts::quote).toList()));
-    if (after.hasRestarter()) {
-      breaking.addStep(ROLLING_RESTART, restart + ", one pod at a time");
-      return;
-    }
     breaking.addStep(
         ROLLING_RESTART,
         restart + ". Deploy the change only while every Kafka pod is ready"

@@ -17,6 +17,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +49,19 @@ public final class Transitions {
   private final BreakingChanges breaking;
   private final OptionCatalogues catalogues;
   private final Findings findings;
+  private final String directory;
+  private final ComparisonListener listener;
   private final RemovedObjects removed = new RemovedObjects();
   private Optional<Integer> keptMinIsr = Optional.empty();
+  private Optional<String> formerDirectory = Optional.empty();
 
   private Transitions(
       CommittedBundles committed,
       Bundle bundle,
       Set<String> accepted,
       OptionCatalogues catalogues,
-      Findings findings) {
+      Findings findings,
+      ComparisonListener listener) {
     // File names start with the cluster name. If none starts with the directory name, the directory
     // must be named after an environment.
     boolean isEnvironment = bundle.files().keySet().stream()
@@ -65,6 +71,8 @@ public final class Transitions {
         new BreakingChanges(isEnvironment ? bundle.directory() : "", accepted, findings);
     this.catalogues = catalogues;
     this.findings = findings;
+    this.directory = bundle.directory();
+    this.listener = listener;
   }
 
   /**
@@ -77,6 +85,16 @@ public final class Transitions {
    */
   public static BundleChanges compareBundles(
       CommittedBundles committed, List<Bundle> bundles, Set<String> accepted, Findings findings) {
+    return compareBundles(committed, bundles, accepted, findings, ComparisonListener.NONE);
+  }
+
+  /** Reports unsafe changes, and passes the compared bundles to a listener. */
+  public static BundleChanges compareBundles(
+      CommittedBundles committed,
+      List<Bundle> bundles,
+      Set<String> accepted,
+      Findings findings,
+      ComparisonListener listener) {
     OptionCatalogues catalogues = new OptionCatalogues();
     Set<String> added = new TreeSet<>();
     Map<String, Integer> minIsr = new TreeMap<>();
@@ -84,12 +102,15 @@ public final class Transitions {
     Map<String, String> deletions = new TreeMap<>();
     Map<String, String> news = new TreeMap<>();
     Set<String> present = bundles.stream().map(Bundle::directory).collect(Collectors.toSet());
+    Set<String> obsolete = new TreeSet<>(committed.obsoleteDirectories(present));
     for (Bundle bundle : bundles) {
       String directory = bundle.directory();
-      Transitions transitions = new Transitions(committed, bundle, accepted, catalogues, findings);
+      Transitions transitions =
+          new Transitions(committed, bundle, accepted, catalogues, findings, listener);
       if (!transitions.compareWithCommitted(bundle, present)) {
         added.add(directory);
       }
+      transitions.formerDirectory.ifPresent(obsolete::remove);
       transitions.keptMinIsr.ifPresent(kept -> minIsr.put(directory, kept));
       if (!transitions.breaking.steps().isEmpty()) {
         steps.put(directory, transitions.breaking.steps());
@@ -101,6 +122,12 @@ public final class Transitions {
         news.put(directory, String.join(" ", transitions.breaking.newlyAcceptedRuleIds()));
       }
     }
+    for (String directory : obsolete) {
+      if (!committed.hasFile(directory, Bundle.KUSTOMIZATION)
+          && committed.readGeneratedFile(directory, Bundle.KUSTOMIZATION).isPresent()) {
+        listener.clusterRemoved(directory);
+      }
+    }
     return new BundleChanges(added, minIsr, steps, deletions, news);
   }
 
@@ -110,7 +137,8 @@ public final class Transitions {
     Map<String, String> files = committed.readGeneratedFiles(bundle.directory(), findings);
     if (files.isEmpty()) {
       List<String> former = committed.obsoleteDirectories(currentDirectories);
-      if (former.isEmpty() && !mentionsSecrets(bundle)) {
+      if (former.isEmpty() && !mayHaveSecretsOrTopics(bundle)) {
+        listener.clusterAdded(directory, emptyBundle(), emptyBundle());
         return false;
       }
       IndexedBundle after = IndexedBundle.of(bundle.files(), name, catalogues, findings);
@@ -118,6 +146,7 @@ public final class Transitions {
           && after.namespacedClusterName().endsWith("/" + bundle.directory());
       boolean hasMoved = compareWithFormerDirectories(former, after, isOnlyOne);
       if (!hasMoved) {
+        listener.clusterAdded(directory, emptyBundle(), after);
         addCreateSecretsSteps("", Set.of(), after);
       }
       return hasMoved;
@@ -128,16 +157,23 @@ public final class Transitions {
       for (Map<String, String> side : splitMergeConflictSides(files)) {
         isSame &= compareClusterVersions(IndexedBundle.of(side, name, catalogues, findings), after);
       }
+      if (!isSame) {
+        listener.clusterRemoved(directory);
+        listener.clusterAdded(directory, emptyBundle(), after);
+      }
+      listener.filesChanged(directory, files, bundle.files());
     }
     return isSame;
   }
 
-  /**
-   * Returns whether a bundle's text contains the word "secret". This quick check avoids parsing new
-   * bundles that need no Secrets.
-   */
-  private static boolean mentionsSecrets(Bundle bundle) {
-    return bundle.files().values().stream().anyMatch(text -> text.contains("secret"));
+  /** Searches a new bundle's text, to avoid parsing a bundle that has nothing to report. */
+  private static boolean mayHaveSecretsOrTopics(Bundle bundle) {
+    return bundle.files().values().stream()
+        .anyMatch(text -> text.contains("secret") || text.contains(StateFile.KEY));
+  }
+
+  private IndexedBundle emptyBundle() {
+    return IndexedBundle.of(Map.of(), directory, catalogues, findings);
   }
 
   /**
@@ -211,6 +247,8 @@ public final class Transitions {
               MOVED_DIRECTORY_MESSAGE.formatted(
                   committed.displayNameOf(directory), firstMoveInstruction(directory, after)),
               EXPLAIN_ENVIRONMENTS_COMMAND);
+          formerDirectory = Optional.of(directory);
+          listener.clusterMoved(this.directory, directory);
           return compareClusterVersions(before, after);
         }
         other = Optional.of(before);
@@ -232,8 +270,9 @@ public final class Transitions {
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
   private boolean compareClusterVersions(IndexedBundle before, IndexedBundle after) {
-    breaking.markAcceptedInManifests(
+    Set<String> acceptedIds = new TreeSet<>(
         AcceptedChanges.newlyAcceptedIds(before.acceptedRuleIds(), after.acceptedRuleIds()));
+    breaking.markAcceptedInManifests(acceptedIds);
     if (!before.namespacedClusterName().isEmpty()
         && !before.namespacedClusterName().equals(after.namespacedClusterName())) {
       breaking.reportChange(
@@ -288,6 +327,9 @@ public final class Transitions {
       scaling.addReplicaMoveSteps();
     }
     checkLeftoverProvisioningJob(before, after);
+    acceptedIds.addAll(breaking.newlyAcceptedRuleIds());
+    acceptedIds.remove(AcceptedChanges.DRAINED_REMOVAL);
+    listener.clusterChanged(directory, before, after, acceptedIds);
     return true;
   }
 
@@ -362,6 +404,11 @@ public final class Transitions {
                 .formatted(pod));
       }
     });
+  }
+
+  /** Returns whether the change of a StatefulSet restarts its running pods. */
+  public static boolean changesPodTemplate(K8sObject before, K8sObject after) {
+    return !haveEqualValuesAt(before.node(), after.node(), "spec", "template");
   }
 
   /** Returns whether two objects have equal values at a path, or both have none. */

@@ -1,0 +1,157 @@
+package io.github.kafkak3s.compiler.plan;
+
+import io.github.kafkak3s.compiler.cluster.User.Permission;
+import io.github.kafkak3s.compiler.plan.Change.Action;
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.transition.DifferenceKind;
+import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.compiler.transition.UserDifference;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lists the users and clients that gain or lose access. */
+record AccessChanges(IndexedBundle before, IndexedBundle after) {
+  private static final String ACL = "acl";
+
+  List<Change> list() {
+    List<Change> changes = new ArrayList<>();
+    compareAuthorization().ifPresent(changes::add);
+    compareUndeclaredUsers().ifPresent(changes::add);
+    UserDifference.between(before, after).forEach(user -> changes.add(describe(user)));
+    return changes;
+  }
+
+  private Change describe(UserDifference user) {
+    if (user.kind() == DifferenceKind.FORGOTTEN) {
+      return change(Action.CHANGE, user, List.of(Detail.of("state", "no longer declared absent")));
+    }
+    boolean isUndeclared = user.kind() == DifferenceKind.UNDECLARED;
+    if (isUndeclared && !isRevokedIfUndeclared(user.name())) {
+      return change(
+          Action.CHANGE,
+          user,
+          List.of(Detail.of("state", "no longer declared, but keeps its access")));
+    }
+    Action action = isUndeclared ? Action.DELETE : Action.of(user.kind());
+    List<Detail> details = new ArrayList<>();
+    if (action == Action.DELETE) {
+      details.add(Detail.of("state", "deleted"));
+    }
+    user.gained()
+        .forEach(acl -> details.add(Detail.added(
+            ACL, valueOf(acl), (acl.isDenied() ? "is denied " : "gains ") + describe(acl))));
+    user.lost()
+        .forEach(acl -> details.add(Detail.removed(
+            ACL,
+            valueOf(acl),
+            (acl.isDenied() ? "is no longer denied " : "loses ") + describe(acl))));
+    details.addAll(Detail.between(user.quotasBefore(), user.quotasAfter()));
+    // A paused provisioner still revokes the users that are declared absent.
+    if (after.desiredState().isPaused() && user.kind() != DifferenceKind.DELETED) {
+      details.add(ClusterChanges.WAITS_WHILE_PAUSED);
+    }
+    return change(action, user, details);
+  }
+
+  private boolean isRevokedIfUndeclared(String user) {
+    StateFile state = after.desiredState();
+    String principal = state.has(Kind.LOGIN, "mutual-tls") ? "CN=" + user : user;
+    return state.revokesUndeclaredUsers() && !state.isExempt(principal);
+  }
+
+  private static String describe(Permission acl) {
+    String operation = acl.operation().equals("all") ? "all operations" : acl.operation();
+    String host = acl.host().equals("*") ? "" : " from " + acl.host();
+    return operation + " on " + resourceOf(acl) + host;
+  }
+
+  private static String resourceOf(Permission acl) {
+    if (acl.resource().equals("cluster")) {
+      return "the cluster";
+    }
+    return acl.pattern().equals("*")
+        ? "every " + acl.resource()
+        : acl.resource() + " " + acl.pattern();
+  }
+
+  private static String valueOf(Permission acl) {
+    String rule = String.join(
+        " ", acl.isDenied() ? "deny" : "allow", acl.operation(), acl.resource(), acl.pattern());
+    return acl.host().equals("*") ? rule : rule + " " + acl.host();
+  }
+
+  private static Change change(Action action, UserDifference user, List<Detail> details) {
+    return Change.named(Section.ACCESS, action, Subject.USER, user.name(), details);
+  }
+
+  private Optional<Change> compareUndeclaredUsers() {
+    boolean revokes = after.desiredState().revokesUndeclaredUsers();
+    List<Detail> details = new ArrayList<>();
+    if (revokes != before.desiredState().revokesUndeclaredUsers()) {
+      details.add(Detail.of(
+          "undeclaredUsers",
+          revokes ? "lose their passwords, ACLs and quotas" : "keep their access from now on"));
+    }
+    Set<String> wasExempt = exemptUsersOf(before);
+    Set<String> exempt = exemptUsersOf(after);
+    for (String name : Keys.onlyIn(exempt, wasExempt)) {
+      details.add(Detail.added("exemptUsers", name, name + " is exempt"));
+    }
+    for (String name : Keys.onlyIn(wasExempt, exempt)) {
+      details.add(Detail.removed(
+          "exemptUsers",
+          name,
+          name
+              + (revokes ? " is no longer exempt, and loses its access" : " is no longer exempt")));
+    }
+    if (details.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Change.unnamed(Section.ACCESS, Action.CHANGE, Subject.UNDECLARED_USERS, details));
+  }
+
+  private static Set<String> exemptUsersOf(IndexedBundle bundle) {
+    return bundle.desiredState().lines(Kind.EXEMPT).stream()
+        .map(line -> decode(line.name()))
+        .collect(Collectors.toSet());
+  }
+
+  private static String decode(String name) {
+    try {
+      return URLDecoder.decode(name, StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      // The committed file was edited by hand.
+      return name;
+    }
+  }
+
+  private Optional<Change> compareAuthorization() {
+    if (before.nodes().isEmpty() || isOpen(before) == isOpen(after)) {
+      return Optional.empty();
+    }
+    String effect = isOpen(after)
+        ? "clients no longer need a user or permissions"
+        : "clients without a user and permissions lose their access";
+    return Optional.of(Change.unnamed(
+        Section.ACCESS,
+        Action.CHANGE,
+        Subject.CLUSTER,
+        List.of(Detail.of("authorization", effect))));
+  }
+
+  private static boolean isOpen(IndexedBundle bundle) {
+    return bundle.nodes().values().stream()
+        .map(node -> new AuthorizerSettings(node.declaredConfig()))
+        .anyMatch(authorizer -> authorizer.isAbsent() || authorizer.allowsAnonymousAccess());
+  }
+}

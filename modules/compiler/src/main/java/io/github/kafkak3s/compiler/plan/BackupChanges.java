@@ -1,0 +1,120 @@
+package io.github.kafkak3s.compiler.plan;
+
+import io.github.kafkak3s.compiler.plan.Change.Action;
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Lists the changes of scheduled backups and of a requested restore. */
+record BackupChanges(IndexedBundle before, IndexedBundle after) {
+  static final String SETTINGS_KEY = "backup.properties";
+
+  private static final String INTERVAL_ANNOTATION = "kafka-k3s/backup-interval";
+
+  List<Change> list() {
+    List<Change> changes = new ArrayList<>();
+    for (Subject subject : List.of(Subject.BACKUPS, Subject.RESTORE)) {
+      Map<String, String> was = settingsOf(subject, before);
+      Map<String, String> now = settingsOf(subject, after);
+      if (!was.equals(now)) {
+        Action action = Action.of(!was.isEmpty(), !now.isEmpty());
+        List<Detail> details = Detail.between(was, now);
+        Section section = Section.BACKUPS;
+        if (action == Action.CHANGE
+            && subject == Subject.BACKUPS
+            && keptHours(after) < keptHours(before)) {
+          section = Section.DELETES_RECORDS;
+          details.add(Detail.of("prune", "deletes the older backups"));
+        }
+        changes.add(Change.unnamed(section, action, subject, describe(action, details)));
+      }
+    }
+    return changes;
+  }
+
+  private static List<Detail> describe(Action action, List<Detail> details) {
+    return switch (action) {
+      case ADD -> details.stream().map(Detail::asInitialValue).toList();
+      case CHANGE -> details;
+      case DELETE -> List.of(Detail.of("state", "turned off; the repository is kept"));
+    };
+  }
+
+  /** Returns the settings under the names of their fields in kafka.yaml. */
+  private static Map<String, String> settingsOf(Subject subject, IndexedBundle bundle) {
+    Map<String, String> settings = new HashMap<>();
+    for (K8sObject object : bundle.objects().values()) {
+      String interval = object.annotations().get(INTERVAL_ANNOTATION);
+      if (interval != null && subject == Subject.BACKUPS) {
+        // The annotation is an ISO 8601 duration, such as PT6H.
+        settings.put("every", interval.replace("PT", "").toLowerCase(Locale.ROOT));
+      }
+    }
+    settingsFile(subject, bundle).forEach((key, value) -> addSetting(key, value, settings));
+    return settings;
+  }
+
+  /** Returns the settings file that backup.jar reads, which is empty if the bundle has none. */
+  private static Map<String, String> settingsFile(Subject subject, IndexedBundle bundle) {
+    for (K8sObject object : bundle.objects().values()) {
+      if (object.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL)
+          && object.node().at("data", SETTINGS_KEY) instanceof YamlScalar text) {
+        Map<String, String> file =
+            new TreeMap<>(PropertiesText.parse(text.text()).toMap());
+        if (file.containsKey("restore/id") == (subject == Subject.RESTORE)) {
+          return file;
+        }
+      }
+    }
+    return Map.of();
+  }
+
+  private static int keptHours(IndexedBundle bundle) {
+    return Digits.parseOrMinusOne(
+        settingsFile(Subject.BACKUPS, bundle).getOrDefault("keepHours", ""), 9);
+  }
+
+  private static void addSetting(String key, String value, Map<String, String> settings) {
+    String name = key.substring(key.lastIndexOf('/') + 1);
+    switch (key) {
+      case "repository", "cluster", "startOver", "whenLost", "restore/before" ->
+        settings.put(name, value);
+      case "keepHours" -> settings.put("keep", formatHours(value));
+      case "verifyDays" -> settings.put("verifyWithin", value + "d");
+      case "restore/allowPartial" -> settings.putIfAbsent(name, value);
+      default -> addListItem(key, name, value, settings);
+    }
+  }
+
+  /** Adds an item of a list. Ignores the other keys, which repeat the brokers and the topics. */
+  private static void addListItem(
+      String key, String name, String value, Map<String, String> settings) {
+    if (key.startsWith("exclude/")) {
+      append("exclude", name, settings);
+    } else if (key.startsWith("restore/topic/")) {
+      append("topics", name.equals(value) ? name : name + " as " + value, settings);
+    } else if (key.startsWith("restore/allow/")) {
+      append("allowPartial", name, settings);
+    }
+  }
+
+  private static void append(String field, String item, Map<String, String> settings) {
+    settings.merge(field, item, (items, next) -> items + ", " + next);
+  }
+
+  private static String formatHours(String text) {
+    int hours = Digits.parseOrMinusOne(text, 9);
+    return hours % 24 == 0 ? hours / 24 + "d" : text + "h";
+  }
+}

@@ -1,0 +1,125 @@
+package io.github.kafkak3s.compiler.plan;
+
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Formats plans for a pull request. All text that derives from the input is in code spans or code
+ * blocks, because backslash escapes do not prevent mentions, issue references and automatic links.
+ */
+public final class MarkdownPlan {
+  private static final Pattern BACKTICKS = Pattern.compile("`+");
+  private static final Pattern WRAPPED_LINE = Pattern.compile("\\S.{0,99}(?= |$)|\\S+");
+
+  private final StringBuilder text = new StringBuilder();
+  private final PlanReport report;
+
+  private MarkdownPlan(PlanReport report) {
+    this.report = report;
+  }
+
+  public static String format(PlanReport report) {
+    MarkdownPlan markdown = new MarkdownPlan(report);
+    markdown.addReport();
+    return markdown.text.toString();
+  }
+
+  private void addReport() {
+    addParagraph("## Plan for " + code(report.source()));
+    report.failure().ifPresent(message -> {
+      addParagraph("**The build failed.** Do not deploy this change yet.");
+      addBlock("text", message.lines().toList());
+    });
+    if (report.base().isEmpty()) {
+      addParagraph(
+          "**There is no plan**, because the manifests were not compared with a deployed"
+              + " version. If the build log gives no reason, set `kafka-k3s.base` to the deployed branch.");
+      return;
+    }
+    report.groups().forEach(this::addGroup);
+    List<Plan> unchanged = report.plans().stream().filter(Plan::isEmpty).toList();
+    if (!unchanged.isEmpty()) {
+      addParagraph("No changes for %s, compared with %s."
+          .formatted(
+              code(PlanGroup.directoriesOf(unchanged)), code(report.base().get())));
+    }
+    addFindings();
+  }
+
+  private void addGroup(PlanGroup group) {
+    addParagraph("### %s: %s".formatted(code(group.directories()), group.first().summary()));
+    addParagraph("Compared with %s.".formatted(code(report.base().orElseThrow())));
+    group.first().sections().forEach((section, changes) -> {
+      addParagraph((section == Section.DELETES_RECORDS ? "#### ⚠️ " : "#### ") + section.title());
+      addBlock("diff", ChangeTable.format(changes));
+    });
+    group.stepsByHeading().forEach((heading, steps) -> {
+      addParagraph(
+          "#### " + (report.isRejected() ? heading + ConsolePlan.REJECTED_STEPS : heading));
+      for (Plan.Step step : steps) {
+        List<String> lines = wrap("# ", step.instruction());
+        step.command().ifPresent(lines::add);
+        addBlock("sh", lines);
+      }
+    });
+  }
+
+  private void addFindings() {
+    if (report.findings().isEmpty()) {
+      return;
+    }
+    addParagraph("### Findings");
+    for (Finding finding : report.findings()) {
+      addParagraph("**%s %s %s** in %s"
+          .formatted(
+              finding.severity().label(),
+              finding.rule().id(),
+              finding.rule().slug(),
+              code(finding.location().file())));
+      List<String> lines = wrap("", finding.message());
+      if (!finding.help().isEmpty()) {
+        lines.addAll(wrap("", "help: " + finding.help()));
+      }
+      addBlock("text", lines);
+    }
+  }
+
+  /** Breaks prose into lines, because a code block does not wrap. */
+  private static List<String> wrap(String prefix, String prose) {
+    List<String> lines = new ArrayList<>();
+    WRAPPED_LINE.matcher(prose).results().forEach(line -> lines.add(prefix + line.group()));
+    return lines;
+  }
+
+  private void addParagraph(String paragraph) {
+    text.append(paragraph).append("\n\n");
+  }
+
+  private void addBlock(String language, List<String> lines) {
+    String content = lines.stream().map(Texts::escapeInvisible).collect(Collectors.joining("\n"));
+    String fence = delimiter(content, 3);
+    addParagraph(String.join("\n", fence + language, content, fence));
+  }
+
+  private static String code(String name) {
+    String delimiter = delimiter(name, 1);
+    String padding = delimiter.length() > 1 ? " " : "";
+    return String.join(padding, delimiter, Texts.escapeInvisible(name), delimiter);
+  }
+
+  /** Returns a run of backticks that is longer than any run in the content. */
+  private static String delimiter(String content, int minLength) {
+    int longest = BACKTICKS
+        .matcher(content)
+        .results()
+        .mapToInt(run -> run.group().length())
+        .max()
+        .orElse(0);
+    return "`".repeat(Math.max(minLength, longest + 1));
+  }
+}

@@ -1,0 +1,100 @@
+package io.github.kafkak3s.compiler.plan;
+
+import io.github.kafkak3s.compiler.plan.Change.Action;
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.transition.ComparisonListener;
+import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Collects the changes of each bundle while {@code Transitions} compares the bundles. */
+public final class Planner implements ComparisonListener {
+  private final Map<String, List<Change>> changesByDirectory = new TreeMap<>();
+
+  /** Returns the changes by bundle directory. A bundle whose files are unchanged has no entry. */
+  public Map<String, List<Change>> changesByDirectory() {
+    return Collections.unmodifiableMap(changesByDirectory);
+  }
+
+  @Override
+  public void clusterAdded(String directory, IndexedBundle empty, IndexedBundle after) {
+    List<Change> changes = new ArrayList<>();
+    changes.add(clusterChange(Section.CLUSTER, Action.ADD, Detail.of("state", "new")));
+    changes.addAll(compareContents(empty, after));
+    add(directory, changes);
+  }
+
+  @Override
+  public void clusterRemoved(String directory) {
+    Detail removal = Detail.of(
+        "state",
+        "its manifests are removed, so pruning deletes the brokers that serve its records");
+    add(directory, List.of(clusterChange(Section.DELETES_RECORDS, Action.DELETE, removal)));
+  }
+
+  @Override
+  public void clusterMoved(String directory, String formerDirectory) {
+    Detail move = Detail.changed("directory", Optional.of(formerDirectory), Optional.of(directory));
+    add(directory, List.of(clusterChange(Section.CLUSTER, Action.CHANGE, move)));
+  }
+
+  @Override
+  public void clusterChanged(
+      String directory, IndexedBundle before, IndexedBundle after, Set<String> acceptedRuleIds) {
+    List<Change> changes = new ArrayList<>(compareContents(before, after));
+    changes.addAll(new ClusterChanges(before, after, acceptedRuleIds).list());
+    changes.addAll(new NodeChanges(before, after).list());
+    changes.addAll(new ObjectChanges(before, after).list());
+    add(directory, changes);
+  }
+
+  /** Lists the files if no effect was found, so that a plan is empty only for equal bundles. */
+  @Override
+  public void filesChanged(
+      String directory, Map<String, String> before, Map<String, String> after) {
+    if (changesByDirectory.containsKey(directory)) {
+      return;
+    }
+    List<Change> changes = new ArrayList<>();
+    for (String file : Keys.union(before, after)) {
+      if (!Objects.equals(before.get(file), after.get(file))) {
+        Action action = Action.of(before.containsKey(file), after.containsKey(file));
+        changes.add(Change.named(Section.OBJECTS, action, Subject.FILE, file, List.of()));
+      }
+    }
+    add(directory, changes);
+  }
+
+  private static List<Change> compareContents(IndexedBundle before, IndexedBundle after) {
+    List<Change> changes = new ArrayList<>(new TopicChanges(before, after).list());
+    changes.addAll(new AccessChanges(before, after).list());
+    changes.addAll(new BackupChanges(before, after).list());
+    for (String secret : Keys.onlyIn(after.missingSecretNames(), before.missingSecretNames())) {
+      changes.add(Change.named(Section.SECRETS, Action.ADD, Subject.SECRET, secret, List.of()));
+    }
+    return changes;
+  }
+
+  private static Change clusterChange(Section section, Action action, Detail detail) {
+    return Change.unnamed(section, action, Subject.CLUSTER, List.of(detail));
+  }
+
+  /** Adds changes without duplicates, which arise from comparing both sides of a merge conflict. */
+  private void add(String directory, List<Change> changes) {
+    if (!changes.isEmpty()) {
+      changesByDirectory.merge(
+          directory,
+          changes,
+          (first, second) ->
+              Stream.concat(first.stream(), second.stream()).distinct().toList());
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.github.kafkak3s.compiler.plan;
+
+import io.github.kafkak3s.compiler.plan.Change.Action;
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.transition.BrokerRetention;
+import io.github.kafkak3s.compiler.transition.DeclaredTopic;
+import io.github.kafkak3s.compiler.transition.DifferenceKind;
+import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.compiler.transition.TopicDifference;
+import io.github.kafkak3s.core.kafka.TopicRetention;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the changes of topics, including those that a topic inherits from the brokers. */
+record TopicChanges(IndexedBundle before, IndexedBundle after) {
+  private static final String PARTITIONS = "partitions";
+  private static final String REPLICATION_FACTOR = "replicationFactor";
+  private static final String RETENTION = "retention";
+
+  List<Change> list() {
+    TopicPermissions permissions = new TopicPermissions(after.desiredState());
+    List<Change> changes = new ArrayList<>();
+    for (TopicDifference topic : TopicDifference.between(before, after)) {
+      List<Detail> details = new ArrayList<>(detailsOf(topic, permissions));
+      if (after.desiredState().isPaused() && needsProvisioner(topic)) {
+        details.add(ClusterChanges.WAITS_WHILE_PAUSED);
+      }
+      boolean deletesRecords = topic.kind() == DifferenceKind.DELETED || topic.keepsLess();
+      Section section = deletesRecords ? Section.DELETES_RECORDS : Section.TOPICS;
+      changes.add(
+          Change.named(section, Action.of(topic.kind()), Subject.TOPIC, topic.name(), details));
+    }
+    loweredDefaults().ifPresent(changes::add);
+    return changes;
+  }
+
+  private static List<Detail> detailsOf(TopicDifference topic, TopicPermissions permissions) {
+    return switch (topic.kind()) {
+      case ADDED -> describeNewTopic(topic.after().orElseThrow());
+      case CHANGED -> describeChangedTopic(topic);
+      case DELETED ->
+        Stream.concat(
+                Stream.of(Detail.of("state", "deleted")),
+                permissions.describe(topic.name()).stream())
+            .toList();
+      case UNDECLARED ->
+        List.of(Detail.of("state", "no longer declared, but stays in Kafka with its records"));
+      case FORGOTTEN -> List.of(Detail.of("state", "no longer declared absent"));
+    };
+  }
+
+  private static boolean needsProvisioner(TopicDifference topic) {
+    return Action.of(topic.kind()) != Action.CHANGE
+        || topic.changedPartitions().isPresent()
+        || topic.changedReplicas().isPresent()
+        || !topic.changedConfigs().isEmpty();
+  }
+
+  private static List<Detail> describeNewTopic(DeclaredTopic topic) {
+    List<Detail> details = new ArrayList<>();
+    details.add(initialCount(PARTITIONS, topic.partitions(), "partition"));
+    details.add(initialCount(REPLICATION_FACTOR, topic.replicas(), "replica"));
+    String retention = topic.retention().values().entrySet().stream()
+        .map(entry -> entry.getKey() + "=" + entry.getValue())
+        .collect(Collectors.joining(" "));
+    details.add(Detail.added(RETENTION, retention, topic.retention().describe()));
+    for (Detail setting : Detail.between(Map.of(), topic.config())) {
+      if (!TopicRetention.PROPERTIES.contains(setting.property())) {
+        details.add(setting.asInitialValue());
+      }
+    }
+    return details;
+  }
+
+  private static Detail initialCount(String property, int count, String noun) {
+    return Detail.added(
+        property, Integer.toString(count), count + " " + noun + (count == 1 ? "" : "s"));
+  }
+
+  private static List<Detail> describeChangedTopic(TopicDifference topic) {
+    DeclaredTopic was = topic.before().orElseThrow();
+    DeclaredTopic now = topic.after().orElseThrow();
+    Map<String, Detail> settings = new TreeMap<>();
+    Detail.between(effectiveConfig(was), effectiveConfig(now))
+        .forEach(detail -> settings.put(detail.property(), detail));
+
+    List<Detail> details = new ArrayList<>();
+    for (TopicRetention.Change change : topic.retentionChanges()) {
+      // A limit also changes without its property, if the cleanup policy starts to enforce it.
+      Detail setting = settings.remove(change.limit().property());
+      String effect = describe(change);
+      details.add(setting == null ? Detail.of(RETENTION, effect) : setting.describedAs(effect));
+    }
+    details.addAll(settings.values());
+    topic
+        .changedPartitions()
+        .ifPresent(count -> details.add(changedCount(PARTITIONS, was.partitions(), count)));
+    topic
+        .changedReplicas()
+        .ifPresent(count -> details.add(changedCount(REPLICATION_FACTOR, was.replicas(), count)));
+    if (topic.isHeld()) {
+      details.add(Detail.of("held", "the provisioner holds this reduction until you confirm it"));
+    }
+    if (details.isEmpty()) {
+      details.add(Detail.of("state", "declared differently, but keeps its current values"));
+    }
+    return details;
+  }
+
+  private static Map<String, String> effectiveConfig(DeclaredTopic topic) {
+    Map<String, String> config = new HashMap<>(topic.config());
+    config.putAll(topic.retention().values());
+    return config;
+  }
+
+  private static Detail changedCount(String property, int oldCount, int newCount) {
+    return Detail.changed(
+        property, Optional.of(Integer.toString(oldCount)), Optional.of(Integer.toString(newCount)));
+  }
+
+  private Optional<Change> loweredDefaults() {
+    if (before.nodes().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Detail> losses = BrokerRetention.of(before).lossesTo(BrokerRetention.of(after)).stream()
+        .map(loss -> Detail.of(RETENTION, "default " + describe(loss)))
+        .toList();
+    if (losses.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Change.unnamed(Section.DELETES_RECORDS, Action.CHANGE, Subject.UNDECLARED_TOPICS, losses));
+  }
+
+  private static String describe(TopicRetention.Change change) {
+    return change.limit().label() + " " + change.describeBefore() + " -> " + change.describeAfter();
+  }
+}

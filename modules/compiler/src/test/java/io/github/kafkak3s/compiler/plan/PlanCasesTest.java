@@ -1,0 +1,57 @@
+package io.github.kafkak3s.compiler.plan;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.GoldenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Tests the plan of each change in {@code plans}. A case has three parts, separated by {@code ---}:
+ * the old fields of {@code spec}, the new fields, and the expected plan.
+ */
+class PlanCasesTest {
+  private static final String SEPARATOR = "---\n";
+  private static final List<String> DEFAULT_FIELDS = List.of(
+      "version: 4.3.1",
+      "nodePools: {kafka: {replicas: 3, storage: {size: 100Gi}}}",
+      "tls: {secret: kafka-tls}",
+      "authentication: scram-sha-512");
+
+  @TestFactory
+  Stream<DynamicTest> printsExpectedPlan() throws IOException {
+    Path directory = CaseFiles.groupDirectory("plans");
+    return CaseFiles.readFiles(directory).keySet().stream()
+        .map(name -> dynamicTest(name, () -> assertPlan(directory.resolve(name))));
+  }
+
+  private static void assertPlan(Path file) throws IOException {
+    String[] parts = Files.readString(file).split("(?m)^" + SEPARATOR, 3);
+    Plan plan = new PlannedProject(kafkaYaml(parts[0])).commit(kafkaYaml(parts[1]));
+    PlanReport report = PlanFormatsTest.reportOf(plan);
+    String console = PlanFormatsTest.consoleText(report);
+
+    GoldenFiles.assertFileMatches(file, String.join(SEPARATOR, parts[0], parts[1], console));
+    String allFormats = console + MarkdownPlan.format(report) + JsonPlan.format(report);
+    assertFalse(allFormats.contains("hunter2"), allFormats);
+  }
+
+  private static String kafkaYaml(String fields) {
+    StringBuilder spec = new StringBuilder(fields);
+    for (String field : DEFAULT_FIELDS) {
+      String key = field.substring(0, field.indexOf(':') + 1);
+      if (fields.lines().noneMatch(line -> line.startsWith(key))) {
+        spec.append(field).append('\n');
+      }
+    }
+    return "apiVersion: kafka-k3s/v1\nkind: KafkaCluster\nmetadata: {name: kafka}\nspec:\n"
+        + spec.toString().indent(2);
+  }
+}

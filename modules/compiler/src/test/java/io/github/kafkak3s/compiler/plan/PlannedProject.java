@@ -1,0 +1,66 @@
+package io.github.kafkak3s.compiler.plan;
+
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** An in-memory project in which each commit is planned, accepted and written, as by generate. */
+public final class PlannedProject {
+  private final Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
+  private final Path output = project.resolve("deploy");
+  private Bundle bundle;
+
+  public PlannedProject(String kafkaYaml) throws IOException {
+    Files.createDirectories(project);
+    commit(kafkaYaml);
+  }
+
+  /**
+   * Commits a kafka.yaml without environments, and returns its plan against the previous commit.
+   */
+  public Plan commit(String kafkaYaml) throws IOException {
+    Files.writeString(project.resolve("kafka.yaml"), kafkaYaml);
+    CommittedBundles committed = CommittedBundles.of(output, "deploy").adoptingCurrentDefaults();
+    bundle = compile(committed);
+    Planner planner = new Planner();
+    Map<String, String> accepted = Transitions.compareBundles(
+            committed, List.of(bundle), Set.copyOf(TransitionRules.ids()), new Findings(), planner)
+        .acceptedRuleIds();
+    if (!accepted.isEmpty()) {
+      bundle = compile(committed.withAcceptedChanges(accepted));
+    }
+    CaseFiles.replaceContents(bundleDirectory(), bundle.files());
+    List<Change> changes = planner.changesByDirectory().getOrDefault(bundle.directory(), List.of());
+    return new Plan(bundle.directory(), changes, List.of());
+  }
+
+  public Bundle bundle() {
+    return bundle;
+  }
+
+  public Path bundleDirectory() {
+    return output.resolve(bundle.directory());
+  }
+
+  private Bundle compile(CommittedBundles committed) {
+    Findings findings = new Findings();
+    return KafkaCompiler.compile(
+            project, project.resolve("kafka.yaml"), Optional.of(committed), findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()))
+        .bundles()
+        .get(0);
+  }
+}
