@@ -1,7 +1,9 @@
 package io.github.kafkak3s.operations.git;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,10 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
    *     command is suggested
    */
   public static ChangedFiles of(Path directory, String revision, String historyAdvice) {
+    if (!Files.isDirectory(directory)) {
+      return failedComparison(
+          "the directory does not exist. Restore it from Git, or run the generate goal for a new cluster");
+    }
     return of(new Git(directory), revision, historyAdvice);
   }
 
@@ -68,13 +74,23 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
       Git.Result difference = runDiff(git, ancestor.get());
       return difference
           .text()
-          .map(text -> new ChangedFiles(parseOldContents(text), Optional.empty()))
+          .map(text ->
+              new ChangedFiles(withUntrackedFiles(git, parseOldContents(text)), Optional.empty()))
           .orElseGet(() -> failedComparison(firstLine(difference.errors())));
     } catch (IOException e) {
       return failedComparison(
           "Git is not installed. Install Git in the CI image, so that it is available"
               + " when the repository is cloned");
     }
+  }
+
+  /** Adds the files that have not been added to Git yet, which {@code git diff} omits. */
+  private static Map<String, Optional<String>> withUntrackedFiles(
+      Git git, Map<String, Optional<String>> oldContents) {
+    git.runForOutput("ls-files", "-z", "--others", "--exclude-standard", "--", "*.yaml").stream()
+        .flatMap(names -> Arrays.stream(names.split("\0")))
+        .forEach(name -> oldContents.putIfAbsent(name, Optional.empty()));
+    return oldContents;
   }
 
   private static ChangedFiles failedComparison(String problem) {
