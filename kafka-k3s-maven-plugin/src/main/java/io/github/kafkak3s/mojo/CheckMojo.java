@@ -13,8 +13,9 @@ import org.apache.maven.plugins.annotations.Parameter;
  * Verifies that the committed manifests are up to date with kafka.yaml. The build fails if a
  * generated file was edited, is missing or is no longer needed, or if the manifests include an
  * unexpected file. In a pull request, the build also fails if the change would break the running
- * cluster, which can happen when a commit is reverted. This goal does not write any files and does
- * not require a Maven project.
+ * cluster, which can happen when a commit is reverted. The goal prints the plan of the pull
+ * request, and writes it to {@code plan.md} and {@code plan.json} in {@code target/kafka-k3s}. It
+ * does not require a Maven project.
  */
 @Mojo(
     name = "check",

@@ -9,10 +9,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Compiles kafka.yaml into Kubernetes manifests and writes the files that have changed. If
- * compilation fails, no files are written. Run this goal manually and commit its output. Do not
- * bind it to a build phase; bind the {@code check} goal instead. This goal does not require a Maven
- * project.
+ * Compiles kafka.yaml into Kubernetes manifests, prints the plan of the change, and writes the
+ * files that have changed. If compilation fails, no manifests are written. Run this goal manually
+ * and commit its output. Do not bind it to a build phase; bind the {@code check} goal instead. This
+ * goal does not require a Maven project.
  */
 @Mojo(name = "generate", requiresProject = false, threadSafe = true)
 public final class GenerateMojo extends AbstractClusterMojo {

@@ -65,14 +65,14 @@ class GenerateMojoTest {
     String secured =
         "10Gi}}\n  tls: {secret: a-tls}\n  authentication: scram-sha-512\n  users: {shop: {}, more: {}}\n#";
     generate(generate, "a", secured.replace(", more: {}", ""));
-    verify(log, never()).warn(startsWith("- if the cluster is already running"));
+    verify(log, never()).warn(startsWith("  * if the cluster is already running"));
     generate(generate, "a", secured);
     verify(log)
-        .warn("- if the cluster is already running, first fetch its Secrets, because the new"
+        .warn("  * if the cluster is already running, first fetch its Secrets, because the new"
             + " Secrets must match them");
     verify(log)
-        .warn(
-            startsWith("  kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
+        .warn(startsWith(
+            "      kubectl -n a get secret --ignore-not-found -o yaml a-ca a-tls a-user-more"
                 + " a-user-shop > "));
   }
 
@@ -87,6 +87,7 @@ class GenerateMojoTest {
     generate(generate, "a", "10Gi");
     verify(log, never()).warn(contains(advice));
     generate(generate, "a", brokers + "#");
+    generate(generate, "a", brokers + "#");
     generate(generate, "a", brokers + "  bootstrap: false\n#");
     verify(log).warn(contains(advice));
   }
@@ -98,8 +99,7 @@ class GenerateMojoTest {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi}}\n  topics: {orders: {partitions: 3}}\n#");
-    verify(log)
-        .info(contains("/a has no admission policy that protects it. Running kubectl delete -k"));
+    verify(log).info(contains("has no admission policy, so kubectl delete -k"));
   }
 
   @Test
@@ -114,7 +114,7 @@ class GenerateMojoTest {
           test: {metadata: {namespace: test}}
         #""");
     verify(log).info(contains("has no admission policy"));
-    verify(log).info(contains("/test has no admission policy"));
+    verify(log).info("Manual steps for test");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Verifies that the committed manifests are up to date, and that the running cluster can accept
- * them.
+ * them. Prints the plan against the deployed commit.
  *
  * @param base the deployed commit, or null to read it from the CI environment
  * @param variables the environment variables of the build
@@ -39,22 +40,57 @@ public record CheckTask(String base, Map<String, String> variables) {
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 
   public void run(CompileStep step) throws TaskFailureException {
-    Optional<Compilation> compilation = step.compileAndPrintFindings("check");
-    if (compilation.isPresent()) {
-      verifyManifestsAreUpToDate(step, compilation.get());
+    PlanStep.run(step, "check", (compilation, plan) -> check(step, compilation, plan));
+  }
+
+  private void check(CompileStep step, Compilation compilation, PlanStep plan)
+      throws TaskFailureException {
+    BaseCommitReader reader =
+        new BaseCommitReader(step, Optional.ofNullable(base), new BaseCommit(variables));
+    OutputComparison comparison = step.compareWithOutputDirectory(compilation);
+    if (!comparison.isUpToDate()) {
+      // Reviewers still get the plan of kafka.yaml, but the outdated files are the error to fix
+      // first.
+      reader
+          .revision()
+          .flatMap(reader::tryToRead)
+          .ifPresent(
+              deployed -> plan.compareAndPrint(deployed, compilation, Set.of(), new Findings()));
+      throw new TaskFailureException(reportDrift(step, compilation, comparison));
+    }
+    step.log()
+        .info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
+    Optional<DeployedBundles> deployed = reader.read();
+    if (deployed.isPresent()) {
+      Findings findings = new Findings();
+      plan.compareAndPrint(deployed.get(), compilation, Set.of(), findings);
+      failOnBreakingChanges(step, deployed.get(), findings);
     }
   }
 
-  private void verifyManifestsAreUpToDate(CompileStep step, Compilation compilation)
-      throws TaskFailureException {
-    OutputComparison comparison = step.compareWithOutputDirectory(compilation);
-    if (comparison.isUpToDate()) {
-      step.log()
-          .info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
-      new BaseCommitComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
-          .failOnBreakingChanges(compilation);
-      return;
+  /**
+   * Rejects unsafe reverts, merges and manual edits, which bypass the checks of {@code generate}.
+   */
+  private static void failOnBreakingChanges(
+      CompileStep step, DeployedBundles deployed, Findings findings) throws TaskFailureException {
+    try {
+      deployed.failOnErrors(step, findings);
+    } catch (TaskFailureException e) {
+      throw new TaskFailureException(
+          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, restore the deployed manifests and generate them again: git restore --source=%s %s && %s"
+              .formatted(
+                  e.getMessage(),
+                  deployed.name(),
+                  deployed.name(),
+                  step.outputDisplayPath(),
+                  step.generateCommandLine()),
+          e);
     }
+  }
+
+  /** Logs the outdated files, and returns the failure message. */
+  private static String reportDrift(
+      CompileStep step, Compilation compilation, OutputComparison comparison) {
     List<ComparedFile> drift = comparison.driftedFiles();
     for (ComparedFile item : drift.subList(0, Math.min(MAX_LISTED_FILES, drift.size()))) {
       step.log()
@@ -66,8 +102,7 @@ public record CheckTask(String base, Map<String, String> variables) {
     step.store().diff(comparison, MAX_DIFF_LINES).forEach(step.log()::error);
     List<String> fields = EditedManifests.findEditedFields(
         step.relativeOutputPath(), step.paths().modulePrefix(), compilation, drift);
-    throw new TaskFailureException(
-        driftSummary(step, drift) + (fields.isEmpty() ? "" : editedFieldsHint(fields)));
+    return driftSummary(step, drift) + (fields.isEmpty() ? "" : editedFieldsHint(fields));
   }
 
   /**

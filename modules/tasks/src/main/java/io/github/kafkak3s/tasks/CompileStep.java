@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.transition.ComparisonListener;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
@@ -188,8 +189,19 @@ public record CompileStep(
       Compilation compilation,
       Set<String> accepted,
       Findings findings) {
-    BundleChanges changes =
-        Transitions.compareBundles(deployedBundles, compilation.bundles(), accepted, findings);
+    return reportBreakingChanges(
+        deployedBundles, compilation, accepted, findings, ComparisonListener.NONE);
+  }
+
+  /** Reports breaking changes, and passes the compared bundles to a listener. */
+  BundleChanges reportBreakingChanges(
+      CommittedBundles deployedBundles,
+      Compilation compilation,
+      Set<String> accepted,
+      Findings findings,
+      ComparisonListener listener) {
+    BundleChanges changes = Transitions.compareBundles(
+        deployedBundles, compilation.bundles(), accepted, findings, listener);
     for (String directory : changes.newClusterDirectories()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
       Located<Boolean> bootstrap = spec.get(KafkaSpec.BOOTSTRAP);

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Compiles kafka.yaml, checks the change against the committed manifests, lints the result and
- * writes it.
+ * Compiles kafka.yaml, plans and checks the change against the committed manifests, lints the
+ * result and writes it.
  *
  * @param accept the ids of the breaking changes that the user accepts, or null for none
  */
@@ -25,10 +25,10 @@ public record GenerateTask(Set<String> accept, boolean skipLint) {
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
     CompileStep renewing = step.withCurrentPluginDefaults();
-    Optional<Compilation> compilation = renewing.compileAndPrintFindings("generate");
-    if (compilation.isPresent()) {
-      writeManifests(renewing, compilation.get(), accepted);
-    }
+    PlanStep.run(
+        renewing,
+        "generate",
+        (compilation, plan) -> writeManifests(renewing, compilation, accepted, plan));
   }
 
   /**
@@ -59,18 +59,15 @@ public record GenerateTask(Set<String> accept, boolean skipLint) {
   }
 
   private void writeManifests(
-      CompileStep step, Compilation initialCompilation, Set<String> accepted)
+      CompileStep step, Compilation initialCompilation, Set<String> accepted, PlanStep plan)
       throws TaskFailureException {
     Findings transitions = new Findings();
-    BundleChanges changes =
-        step.reportBreakingChanges(step.committed(), initialCompilation, accepted, transitions);
-    GenerateResultPrinter output = new GenerateResultPrinter(step, initialCompilation, changes);
+    BundleChanges changes = plan.compareAndPrint(
+        DeployedBundles.inOutputDirectory(step), initialCompilation, accepted, transitions);
+    GenerateResultPrinter output = new GenerateResultPrinter(step, initialCompilation);
     try {
       step.failOnErrors(transitions);
     } catch (TaskFailureException e) {
-      // Print the manual steps even though the goal fails, because the user needs them to decide
-      // whether to accept a breaking change.
-      output.printManualSteps(false);
       throw new TaskFailureException(e.getMessage() + output.undeployedClusterHint(transitions), e);
     }
     if (changes.acceptedRuleIds().isEmpty()) {
@@ -85,7 +82,6 @@ public record GenerateTask(Set<String> accept, boolean skipLint) {
     Optional<OutputComparison> comparison = step.compareWithOutputDirectory(compilation, findings);
     Optional<WriteResult> done = comparison.flatMap(each -> step.store().write(each, findings));
     step.failOnErrors(findings);
-    done.ifPresent(result -> new GenerateResultPrinter(step, compilation, changes)
-        .printWriteSummary(comparison.orElseThrow(), result));
+    done.ifPresent(result -> output.printWriteSummary(comparison.orElseThrow(), result));
   }
 }

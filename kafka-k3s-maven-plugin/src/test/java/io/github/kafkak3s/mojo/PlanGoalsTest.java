@@ -1,0 +1,193 @@
+package io.github.kafkak3s.mojo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.mockingDetails;
+import static org.mockito.Mockito.when;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.GoldenFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.inject.Inject;
+import org.apache.maven.api.plugin.testing.Basedir;
+import org.apache.maven.api.plugin.testing.InjectMojo;
+import org.apache.maven.api.plugin.testing.MojoExtension;
+import org.apache.maven.api.plugin.testing.MojoTest;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.Log;
+import org.apache.maven.project.MavenProject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the plans of {@code plan}, {@code generate} and {@code check} on the example project. */
+@MojoTest
+@Basedir("src/test/resources/goals")
+class PlanGoalsTest {
+  @Inject
+  private Log log;
+
+  @Inject
+  private MavenSession session;
+
+  @TempDir
+  private Path directory;
+
+  private PlanMojo plan;
+  private GenerateMojo generate;
+  private CheckMojo check;
+
+  @BeforeEach
+  void copyExample(
+      @InjectMojo(goal = "plan", pom = "pom.xml") PlanMojo planGoal,
+      @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generateGoal,
+      @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo checkGoal)
+      throws Exception {
+    plan = planGoal;
+    generate = generateGoal;
+    check = checkGoal;
+    when(session.getExecutionRootDirectory()).thenReturn(directory.toString());
+    for (AbstractGoalMojo goal : List.of(plan, generate, check)) {
+      MojoExtension.setVariableValueToObject(goal, "project", new MavenProject());
+    }
+    MojoExtension.setVariableValueToObject(plan, "variables", Map.of());
+    MojoExtension.setVariableValueToObject(generate, "skipLint", true);
+    MojoExtension.setVariableValueToObject(check, "base", "main");
+    Files.copy(
+        CaseFiles.repositoryRoot().resolve("example-project/kafka.yaml"),
+        directory.resolve("kafka.yaml"));
+  }
+
+  @Test
+  void allThreeGoalsPrintTheDocumentedPlanOfAMixedChange() throws Exception {
+    commitToMain();
+    edit(
+        "orders.created: {partitions: 6}",
+        "orders.created: {partitions: 6, config: {retention.ms: 1d}}\n    orders.returned: {partitions: 3}");
+    edit(
+        "shop: {writes: [orders.created]}",
+        "shop: {writes: [orders.created, orders.returned]}\n    audit: {reads: [orders.billed]}");
+    edit("num.partitions: 6", "num.partitions: 6\n    compression.type: zstd");
+    Map<String, String> manifests = CaseFiles.readFiles(directory.resolve("deploy"));
+
+    String sections = sectionsOf(run(plan));
+    assertEquals(manifests, CaseFiles.readFiles(directory.resolve("deploy")));
+    assertEquals(sections, sectionsOf(run(generate)));
+    assertEquals(sections, sectionsOf(run(plan)), "the edits are still uncommitted");
+    assertEquals(sections, sectionsOf(run(check)));
+
+    Path expected = CaseFiles.groupDirectory("plan");
+    GoldenFiles.assertFileMatches(expected.resolve("mixed-change.md"), report("plan.md"));
+    GoldenFiles.assertFileMatches(
+        expected.resolve("mixed-change.json"), GoldenFiles.compactJson(report("plan.json")));
+    for (String page : List.of("README.md", "docs/plan.md")) {
+      assertTrue(
+          Files.readString(CaseFiles.repositoryRoot().resolve(page)).contains(sections),
+          page + " must show:\n" + sections);
+    }
+  }
+
+  @Test
+  void runWithoutChangePrintsOneLine() throws Exception {
+    commitToMain();
+    for (AbstractGoalMojo goal : List.of(plan, generate, check)) {
+      String output = run(goal);
+      assertEquals(1, output.lines().count(), output);
+      assertTrue(report("plan.md").contains("No changes for `orders`"));
+    }
+  }
+
+  @Test
+  void plansNewClusterWithoutGit() throws Exception {
+    assertTrue(run(plan).contains("+ topic orders.created"));
+    assertFalse(Files.exists(directory.resolve("deploy")));
+  }
+
+  @Test
+  void writesPlanOfRejectedChange() throws Exception {
+    commitToMain();
+    edit("created: {partitions: 6}", "created: {partitions: 2}");
+    for (AbstractGoalMojo goal : List.of(plan, generate, check)) {
+      Files.delete(directory.resolve("target/kafka-k3s/plan.md"));
+      assertThrows(MojoFailureException.class, goal::execute);
+      String markdown = report("plan.md");
+      assertTrue(markdown.contains("**The build failed.**"), markdown);
+      assertTrue(markdown.contains("partitions 6 -> 2") && markdown.contains("KK9507"), markdown);
+    }
+  }
+
+  @Test
+  void replacesEarlierPlanIfKafkaYamlIsInvalid() throws Exception {
+    commitToMain();
+    edit("topics:", "topcis:");
+    assertThrows(MojoFailureException.class, check::execute);
+    assertTrue(report("plan.md").contains("**There is no plan**"));
+    assertFalse(report("plan.json").contains("orders.created"));
+  }
+
+  @Test
+  void showsAddedAndRemovedEnvironments() throws Exception {
+    edit("spec:", "environments:\n  prod: {}\n  old: {metadata: {namespace: old}}\nspec:");
+    commitToMain();
+    edit("old: {metadata: {namespace: old}}", "new: {metadata: {namespace: new}}");
+    git("rm", "-rq", "deploy/old");
+    run(generate);
+
+    String output = run(check);
+    assertTrue(
+        output.contains("Plan for old, compared with main\n\nDeletes records\n  - cluster"),
+        output);
+    assertTrue(output.contains("Plan for new,"), "untracked files count as new: " + output);
+    assertFalse(output.contains("Plan for prod"), output);
+  }
+
+  private static String sectionsOf(String output) {
+    return output.substring(output.indexOf("Deletes records"), output.indexOf("Manual steps"));
+  }
+
+  private void commitToMain() throws Exception {
+    run(generate);
+    git("init", "-q", "-b", "main");
+    git("add", "kafka.yaml", "deploy");
+    git("-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-qm", "Deploy");
+  }
+
+  private void edit(String text, String replacement) throws IOException {
+    Path file = directory.resolve("kafka.yaml");
+    assertTrue(Files.readString(file).contains(text), text);
+    Files.writeString(file, Files.readString(file).replace(text, replacement));
+  }
+
+  /** Reads a report, with the short commands of a project that declares the plugin. */
+  private String report(String name) throws IOException {
+    return Files.readString(directory.resolve("target/kafka-k3s").resolve(name))
+        .replaceAll("mvn \\S+:", "mvn kafka-k3s:");
+  }
+
+  private String run(AbstractGoalMojo goal) throws Exception {
+    clearInvocations(log);
+    goal.execute();
+    return mockingDetails(log).getInvocations().stream()
+        .filter(call -> call.getMethod().getName().matches("info|warn|error"))
+        .map(call -> call.getArguments()[0] + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private void git(String... arguments) throws Exception {
+    ProcessBuilder command = new ProcessBuilder("git").directory(directory.toFile());
+    command.command().addAll(List.of(arguments));
+    Process git = command.redirectErrorStream(true).start();
+    String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, git.waitFor(), output);
+  }
+}
