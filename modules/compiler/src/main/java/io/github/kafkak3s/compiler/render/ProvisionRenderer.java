@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
@@ -105,6 +106,8 @@ public final class ProvisionRenderer {
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "128Mi"),
         Pool.helperLimits(cluster.pools(), "500m", "256Mi")));
+    // Any value keeps kafka-run-class.sh from starting the JMX agent.
+    container.setEnv(List.of(new EnvVar("KAFKA_JMX_OPTS", "-XX:-UsePerfData", null)));
     Probe probe = new Probe();
     probe.setExec(
         new ExecAction(List.of("/bin/sh", "-c", "test -f " + REPORT_DIRECTORY + "/ready")));

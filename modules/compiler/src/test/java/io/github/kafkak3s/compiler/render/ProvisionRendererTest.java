@@ -1,12 +1,15 @@
 package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.JsonWriter;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +52,31 @@ class ProvisionRendererTest {
     Object volume = Trees.valueAt(
         renderDeployment("{" + topics + "}"), "spec", "template", "spec", "volumes", 0);
     assertEquals(states.size(), Trees.listAt(volume, "projected", "sources").size());
+  }
+
+  @Test
+  void keepsProvisionerAfterLastUserIsRemovedFromCompleteList() {
+    Cluster cluster = Clusters.minimalCluster(
+        "spec: {tls: {secret: tls}, authentication: mutual-tls, provisioner:"
+            + " {undeclaredUsers: revoke, exemptUsers: ['CN=old app,O=shop', 'CN=tool-*', '*']}}");
+    StateFile state = StateFile.parse(ProvisionState.renderDesiredState(cluster));
+
+    assertTrue(cluster.needsProvisioner() && state.revokesUndeclaredUsers());
+    assertTrue(state.has(StateLine.Kind.LOGIN, "mutual-tls"));
+    assertEquals(
+        List.of("CN=old app,O=shop", "CN=tool-1", "*"),
+        Stream.of("CN=old app,O=shop", "CN=old", "CN=tool-1", "CN=tool", "*")
+            .filter(state::isExempt)
+            .toList());
+  }
+
+  @Test
+  void addsProvisionerToResumeRetentionAfterRestore() {
+    assertFalse(Clusters.minimalCluster("spec: {provisioner: {undeclaredUsers: revoke}}")
+        .needsProvisioner());
+    assertTrue(Clusters.minimalCluster(
+            "spec: {backup: {repository: 's3:https://s3.example.com/kafka', secret: storage}}")
+        .needsProvisioner());
   }
 
   /**

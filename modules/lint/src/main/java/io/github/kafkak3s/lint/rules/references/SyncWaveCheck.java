@@ -77,7 +77,7 @@ record SyncWaveCheck(ManifestModel bundle, Reporter reporter) {
     boolean needsPeers =
         bundle.nodesOf(workload).stream().anyMatch(node -> node.voterList().size() > 1);
     for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
-      if (reference.isOptional()
+      if (!reference.isNeededBy(workload)
           || reference.purpose() == ObjectReference.ReferencePurpose.PEERS && !needsPeers) {
         continue;
       }

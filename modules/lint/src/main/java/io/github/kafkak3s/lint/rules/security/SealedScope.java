@@ -31,7 +31,7 @@ public final class SealedScope implements LintRule {
         String namespace = workload.object().namespace();
         boolean isElsewhere = !isWhole
             || !reference.kind().equals("Secret")
-            || reference.isOptional()
+            || !reference.isNeededBy(workload)
             || bundle.context().externalSecretNames().contains(reference.name())
             || sources.stream().anyMatch(source -> source.produces(namespace, reference.name()));
         if (!isElsewhere) {

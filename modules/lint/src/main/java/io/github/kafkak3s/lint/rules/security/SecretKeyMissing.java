@@ -32,14 +32,11 @@ public final class SecretKeyMissing implements LintRule {
       for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
         if (reference.kind().equals("Secret")
             && reference.key().isPresent()
-            && !reference.isOptional()) {
+            && reference.isNeededBy(workload)) {
           KeyReference needed = new KeyReference(
               reference.name(), reference.key().get(), reference.referrer(), reference.location());
           reportIfKeyMissing(workload, needed, sources, reporter)
-              .ifPresent(report -> report.consequence(
-                  reference.purpose() == ObjectReference.ReferencePurpose.FILES
-                      ? "the pods do not start (FailedMount)"
-                      : "the container does not start (CreateContainerConfigError)"));
+              .ifPresent(report -> report.consequence(consequenceOf(reference)));
         }
       }
     }
@@ -104,6 +101,15 @@ public final class SecretKeyMissing implements LintRule {
         .related(
             found.get(0).object().location(),
             "this Secret has the keys " + String.join(", ", keys)));
+  }
+
+  private static String consequenceOf(ObjectReference reference) {
+    if (reference.isOptional()) {
+      return "the provisioner cannot set the user's password";
+    }
+    return reference.purpose() == ObjectReference.ReferencePurpose.FILES
+        ? "the pods do not start (FailedMount)"
+        : "the container does not start (CreateContainerConfigError)";
   }
 
   /**
