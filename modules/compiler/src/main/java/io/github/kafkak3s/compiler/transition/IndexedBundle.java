@@ -9,7 +9,6 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.core.kubernetes.Names;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -32,7 +31,6 @@ import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.Collection;
 import java.util.Comparator;
@@ -304,16 +302,11 @@ public final class IndexedBundle {
 
   /** Returns the Secrets that the generated pods need and that the bundle does not provide. */
   public Set<String> missingSecretNames() {
-    // The passwords are optional mounts, but a user is not created without its password.
-    String cluster = namespacedClusterName().replaceFirst(".*/", "");
-    Set<String> passwords = desiredState.lines(StateLine.Kind.USER).stream()
-        .map(user -> Names.userSecretName(cluster, user.name()))
-        .collect(Collectors.toSet());
     Set<String> needed = model.workloads().stream()
         .filter(workload -> workload.object().labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
-        .flatMap(workload -> ObjectReference.findAllIn(workload).stream())
+        .flatMap(workload -> ObjectReference.findAllIn(workload).stream()
+            .filter(reference -> reference.isNeededBy(workload)))
         .filter(reference -> reference.kind().equals("Secret"))
-        .filter(reference -> !reference.isOptional() || passwords.contains(reference.name()))
         .filter(reference -> reference.purpose() != ObjectReference.ReferencePurpose.IMAGE_PULL)
         .map(ObjectReference::name)
         .collect(Collectors.toCollection(TreeSet::new));

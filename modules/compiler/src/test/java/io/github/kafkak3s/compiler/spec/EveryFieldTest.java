@@ -87,6 +87,14 @@ class EveryFieldTest {
    */
   private static final String EXTRA_FIELDS = "  restart: now\n  podDisruptionBudget: 2\n";
 
+  /** These fields would disturb the tests that run the golden bundles on real brokers. */
+  private static final String PROVISIONER_FIELDS = """
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        users: {shop: {}}
+        provisioner: {undeclaredUsers: revoke, exemptUsers: [legacy], paused: true}
+      """;
+
   /** A cluster from a golden kafka.yaml. */
   private record GoldenCluster(Path file, YamlMap tree) {
     Optional<Compilation> compile(YamlMap changed) {
@@ -104,6 +112,7 @@ class EveryFieldTest {
     }
     Path smallest = CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
     addGoldenClusters(smallest, Files.readString(smallest) + EXTRA_FIELDS, examples);
+    addGoldenClusters(smallest, Files.readString(smallest) + PROVISIONER_FIELDS, examples);
     return KafkaYamlReferencePage.sections().entrySet().stream()
         // Skip the fields of list items, because lists are copied to the manifests as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))

@@ -50,6 +50,18 @@ public record ObjectReference(
   }
 
   /**
+   * Returns whether the workload's pods cannot become ready without the object. The provisioner
+   * starts without a user's password Secret, but waits for it.
+   */
+  public boolean isNeededBy(Workload workload) {
+    boolean isProvisioner =
+        workload.object().node().at("spec", "template", "metadata", "labels", "kafka-k3s/provision")
+            != null;
+    return !isOptional
+        || (isProvisioner && purpose == ReferencePurpose.FILES && kind.equals("Secret"));
+  }
+
+  /**
    * Returns all references of a workload, in this order: the pod spec, the containers, the volume
    * claim templates and {@code serviceName}.
    */
