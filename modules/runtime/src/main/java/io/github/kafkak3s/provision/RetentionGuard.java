@@ -68,6 +68,8 @@ final class RetentionGuard {
 
   private static final String RECEIPT_PREFIX = "kafka-k3s-retention-";
   private static final int RECEIPTS_PER_REQUEST = 1_000;
+  private static final int MAX_REREADS = 15;
+  private static final long REREAD_PAUSE_MS = 200;
 
   /** A type of quota that brokers do not consult when clients produce or fetch. */
   private static final ClientQuotaAlteration.Op RECEIPT_QUOTA =
@@ -76,6 +78,7 @@ final class RetentionGuard {
   private final Admin admin;
   private final DesiredState state;
   private final Map<String, List<Item>> openRequests = new HashMap<>();
+  private final Map<ConfigResource, Map<String, String>> permittedConfigs = new HashMap<>();
 
   /** Null until a topic's retention differs, which is rare. */
   private BrokerDefaults defaults;
@@ -122,9 +125,13 @@ final class RetentionGuard {
     if (defaults == null) {
       defaults = BrokerDefaults.fetch(admin, state);
     }
-    return new RetentionComparison(
+    Decision decision = new RetentionComparison(
             desired, actual, defaults, openRequests.getOrDefault(topic, List.of()))
         .decide(topic);
+    if (openRequests.containsKey(topic)) {
+      permittedConfigs.put(DynamicConfigs.topicResource(topic), decision.configs());
+    }
+    return decision;
   }
 
   /** Writes a receipt for each open request whose topic now has the declared limit. */
@@ -132,11 +139,7 @@ final class RetentionGuard {
     if (openRequests.isEmpty()) {
       return;
     }
-    Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
-        .fetchOverrides(admin.listTopics().names().get().stream()
-            .filter(openRequests::containsKey)
-            .map(DynamicConfigs::topicResource)
-            .collect(Collectors.toList()));
+    Map<ConfigResource, Map<String, String>> overrides = fetchOverridesAfterWrites();
     List<ClientQuotaAlteration> receipts = new ArrayList<>();
     for (Item topic : state.itemsOfKind("topic")) {
       Map<String, String> actual = overrides.get(DynamicConfigs.topicResource(topic.name()));
@@ -152,6 +155,36 @@ final class RetentionGuard {
       int end = Math.min(receipts.size(), start + RECEIPTS_PER_REQUEST);
       admin.alterClientQuotas(receipts.subList(start, end)).all().get();
     }
+  }
+
+  /**
+   * Reads the topics with open requests. The answering broker may lag behind this pass's writes,
+   * and a receipt that is left to the next pass would let that pass undo a quick manual correction.
+   */
+  private Map<ConfigResource, Map<String, String>> fetchOverridesAfterWrites()
+      throws ExecutionException, InterruptedException {
+    List<ConfigResource> topics = admin.listTopics().names().get().stream()
+        .filter(openRequests::containsKey)
+        .map(DynamicConfigs::topicResource)
+        .collect(Collectors.toList());
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    Map<ConfigResource, Map<String, String>> overrides = configs.fetchOverrides(topics);
+    for (int attempt = 0; attempt < MAX_REREADS; attempt++) {
+      topics.removeIf(topic -> !lacksPermittedChange(topic, overrides.get(topic)));
+      if (topics.isEmpty()) {
+        break;
+      }
+      Thread.sleep(REREAD_PAUSE_MS);
+      overrides.putAll(configs.fetchOverrides(topics));
+    }
+    return overrides;
+  }
+
+  private boolean lacksPermittedChange(ConfigResource topic, Map<String, String> actual) {
+    return actual != null
+        && !RetentionComparison.changedProperties(
+                permittedConfigs.getOrDefault(topic, actual), actual)
+            .isEmpty();
   }
 
   private static boolean isCompleted(Item request, List<String> pendingProperties) {

@@ -4,11 +4,19 @@ import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the findings about retention, users and backups for reverts and for followed advice. */
 class CommitSequenceTest {
@@ -71,6 +79,44 @@ class CommitSequenceTest {
   void allowsRaisingDefaultWhileTopicKeepsItsRetention() {
     GeneratedCommit inheriting = first(ledger(""));
     assertRules(inheriting, inheriting.next(FOREVER, ledger("retention.ms: 7d")));
+  }
+
+  @Test
+  void requestsReductionFromEitherSideOfMergeConflict() {
+    TreeMap<String, String> files =
+        new TreeMap<>(first(ledger("retention.ms: 5000")).bundle().files());
+    String line = "    topic ledger retention.ms=5000\n";
+    String conflict =
+        "<<<<<<< HEAD\n" + line.replace("5000", "9000") + "=======\n" + line + ">>>>>>> other\n";
+    files.replaceAll((name, text) -> text.replace(line, conflict));
+    List<String> state = new GeneratedCommit(new Bundle("kafka", files))
+        .next(ledger("retention.ms: 5000"))
+        .stateLines();
+    assertTrue(
+        state.stream().anyMatch(each -> each.startsWith("replaces ledger time=9000 ")),
+        state::toString);
+  }
+
+  @Test
+  void requestsReductionInBundleOfReleasedProvisioner(@TempDir Path output) throws IOException {
+    Path released = CaseFiles.groupDirectory("released").resolve("unattended").toAbsolutePath();
+    CaseFiles.replaceContents(
+        output.resolve("kafka"), CaseFiles.readFiles(released.resolve("deploy/kafka")));
+    Path file = released.resolve("kafka.yaml");
+    String lowered = Files.readString(file).replace("retention.ms: 604800000", "retention.ms: 1d");
+    Bundle bundle = KafkaCompiler.compile(
+            released,
+            file,
+            lowered,
+            Optional.of(CommittedBundles.of(output, "deploy")),
+            new Findings())
+        .orElseThrow()
+        .bundles()
+        .get(0);
+    List<String> state = new GeneratedCommit(bundle).stateLines();
+    assertTrue(
+        state.stream().anyMatch(line -> line.startsWith("replaces orders time=604800000 ")),
+        state::toString);
   }
 
   @Test
