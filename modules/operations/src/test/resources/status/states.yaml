@@ -2143,3 +2143,7 @@ bundle: one-topic
 partitions: The cluster has no topics.
 provisioner: '{version: 1, time: "2026-12-20T18:44:50Z", items: [{kind: cluster, name: kafka, state: waiting, code: kafka-unreachable}]}'
 changes: {Deployment/kafka-provision: {status: {readyReplicas: 0}}}
+---
+state: automatic restore suspended by hand
+bundle: self-restoring
+changes: {CronJob/kafka-recover: {spec: {suspend: true}}}

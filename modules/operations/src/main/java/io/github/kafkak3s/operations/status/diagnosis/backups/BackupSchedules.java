@@ -147,7 +147,7 @@ final class BackupSchedules {
     if (cronJobs.find(job.object()).isEmpty()) {
       return Optional.of(missingCronJob(job));
     }
-    if (job.object().node().textAt("spec", "suspend").equals("true")) {
+    if (isSuspendedInManifests(job)) {
       return Optional.empty();
     }
     BackupReport report = job.report();
@@ -177,6 +177,21 @@ final class BackupSchedules {
         .withHelp(
             job.stuckRunAdvice(context),
             "find and fix the cause. Then run the Job again: " + job.startCommand(context)));
+  }
+
+  Optional<Problem> diagnoseRecovery(BackupJob job) {
+    List<String> startErrors = job.podStartErrors(context);
+    if (!startErrors.isEmpty()) {
+      return Optional.of(RecoveryMessages.cannotStart(job.name(), job.stuckRunAdvice(context))
+          .withEvidence(startErrors.stream()));
+    }
+    return isSuspended(job) && !isSuspendedInManifests(job)
+        ? Optional.of(RecoveryMessages.suspended(context, job.name()))
+        : Optional.empty();
+  }
+
+  private static boolean isSuspendedInManifests(BackupJob job) {
+    return job.object().node().textAt("spec", "suspend").equals("true");
   }
 
   private Optional<String> describeLongRun(BackupJob job) {

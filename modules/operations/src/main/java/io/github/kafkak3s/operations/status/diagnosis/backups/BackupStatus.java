@@ -45,7 +45,9 @@ public final class BackupStatus {
       problems.addAll(schedules.findProblems());
     }
     if (!context.isStopped()) {
-      problems.addAll(diagnoseStuckRecovery());
+      jobs.stream()
+          .filter(job -> job.command().equals("recover"))
+          .forEach(job -> schedules.diagnoseRecovery(job).ifPresent(problems::add));
     }
     return problems;
   }
@@ -97,17 +99,6 @@ public final class BackupStatus {
                     ("Pod %s is stuck in Terminating, and keeps the volume of %s attached to node %s")
                         .formatted(pod.name(), job.broker(), pod.nodeName()))
                 .withHelp(new PodDeletion(context).jobPodReleaseAdvice(pod))))
-        .toList();
-  }
-
-  private List<Problem> diagnoseStuckRecovery() {
-    return jobs.stream()
-        .filter(job ->
-            job.command().equals("recover") && !job.podStartErrors(context).isEmpty())
-        .map(job -> Problem.warning("A Job of the CronJob " + job.name()
-                + " cannot start, so a lost cluster is not restored automatically")
-            .withEvidence(job.podStartErrors(context).stream())
-            .withHelp("fix the error shown above", job.stuckRunAdvice(context)))
         .toList();
   }
 }

@@ -1,0 +1,23 @@
+package io.github.kafkak3s.operations.status.diagnosis.backups;
+
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+
+/** The messages about the CronJob that restores a lost cluster. */
+final class RecoveryMessages {
+  private RecoveryMessages() {}
+
+  static Problem cannotStart(String cronJob, String stuckRunAdvice) {
+    return Problem.warning("A Job of the CronJob " + cronJob
+            + " cannot start, so a lost cluster is not restored automatically")
+        .withHelp("fix the error shown above", stuckRunAdvice);
+  }
+
+  static Problem suspended(StatusContext context, String cronJob) {
+    return Problem.warning("The CronJob " + cronJob
+            + " is suspended, so a lost cluster is not restored automatically")
+        .withHelp("resume it: "
+            + context.kubectlCommand(
+                "patch cronjob " + cronJob + " -p '{\"spec\":{\"suspend\":false}}'"));
+  }
+}
