@@ -287,9 +287,11 @@ class EverydayChangesE2E {
   }
 
   private static void assertStatusContains(String text) {
-    String status = project().startMvn("status").awaitExit().output();
-    System.out.println(status);
-    assertTrue(status.contains(text), status);
+    Wait.until("status prints " + text, () -> {
+      String status = project().startMvn("status").awaitExit().output();
+      System.out.println(status);
+      return status.contains(text);
+    });
   }
 
   private static String describeTopic(String topic) {
