@@ -2146,4 +2146,4 @@ changes: {Deployment/kafka-provision: {status: {readyReplicas: 0}}}
 ---
 state: automatic restore suspended by hand
 bundle: self-restoring
-changes: {CronJob/kafka-recover: {spec: {suspend: true}}}
+changes: {CronJob/*: {spec: {suspend: true}}}

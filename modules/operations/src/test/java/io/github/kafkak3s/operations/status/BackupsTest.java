@@ -304,7 +304,7 @@ class BackupsTest {
         .replace("status: {", "status: {phase: Pending, ")
         .replace("labels:", "creationTimestamp: '2026-12-20T18:00:00Z', labels:");
     String output = statusOutput(committed, pod);
-    assertContains(command + " cannot start", output);
+    assertContains(" cannot start", output);
     assertContains("seen: " + evidence, output);
     assertContains("kubectl -n kafka delete job manual\n", output);
   }

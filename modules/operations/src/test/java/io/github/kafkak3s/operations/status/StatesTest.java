@@ -53,8 +53,11 @@ class StatesTest {
               .statusMessages())
           .append('\n');
     }
-    // Normalize the content hash in the names of provisioning Jobs.
-    String text = messages.toString().replaceAll("-provision-[0-9a-f]+", "-provision-0");
+    // Normalize the content hash in the names of provisioning Jobs and recovery CronJobs.
+    String text = messages
+        .toString()
+        .replaceAll("-provision-[0-9a-f]+", "-provision-0")
+        .replaceAll("-recover-[0-9a-f]+", "-recover");
     GoldenFiles.assertFileMatches(cases.resolve("messages.txt"), text);
   }
 

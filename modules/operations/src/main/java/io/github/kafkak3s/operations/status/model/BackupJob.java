@@ -145,8 +145,8 @@ public record BackupJob(
     if (jobs.isEmpty()) {
       return "";
     }
-    return "a Job that cannot start keeps its old settings, and blocks later runs. If you fix"
-        + " the cause with a commit, also run "
+    return "a Job that cannot start keeps its old settings, and blocks later runs. If it is"
+        + " still stuck after the fix, run "
         + context.kubectlCommand("delete job " + String.join(" ", jobs));
   }
 
