@@ -7,6 +7,9 @@ import java.time.Instant;
 
 /** The state of one pod of a StatefulSet at one moment. */
 final class KafkaPod {
+  /** The kubelet sets a pod's start time and its first Ready condition almost simultaneously. */
+  private static final Duration FIRST_STATUS_TOLERANCE = Duration.ofSeconds(5);
+
   private final String name;
   private final JsonNode pod;
   private final JsonNode statefulSet;
@@ -53,6 +56,24 @@ final class KafkaPod {
 
   boolean isRunning() {
     return kafkaContainer().path("state").has("running");
+  }
+
+  /** Returns whether Kafka has been running without a restart for the given time. */
+  boolean isRunningFor(Duration duration) {
+    JsonNode started = kafkaContainer().at("/state/running/startedAt");
+    return isPresent()
+        && started.isTextual()
+        && !Instant.parse(started.asText()).plus(duration).isAfter(now);
+  }
+
+  /** Returns whether the pod has ever been ready, which shows that its revision can work. */
+  boolean hasBeenReady() {
+    if (isReady()) {
+      return true;
+    }
+    JsonNode started = pod.at("/status/startTime");
+    return started.isTextual()
+        && readinessChangeTime().isAfter(Instant.parse(started.asText()).plus(FIRST_STATUS_TOLERANCE));
   }
 
   /** Returns whether Kafka has passed its startup probe, which connects to a listener. */
@@ -118,10 +139,14 @@ final class KafkaPod {
   }
 
   private boolean isReadinessUnchangedFor(Duration duration) {
+    return !readinessChangeTime().plus(duration).isAfter(now);
+  }
+
+  Instant readinessChangeTime() {
     // A pod that has never been scheduled has no Ready condition.
     JsonNode changed = condition("Ready").path("lastTransitionTime");
     JsonNode since = changed.isTextual() ? changed : pod.at("/metadata/creationTimestamp");
-    return !Instant.parse(since.asText()).plus(duration).isAfter(now);
+    return Instant.parse(since.asText());
   }
 
   private JsonNode kafkaContainer() {

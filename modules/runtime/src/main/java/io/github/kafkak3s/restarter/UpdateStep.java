@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,6 +12,9 @@ import java.util.function.Predicate;
 /**
  * The next step of an unfinished update: evict one pod, delete pods, or wait. A ready pod is only
  * ever evicted, so that the PodDisruptionBudget has the last word.
+ *
+ * <p>A restarted container keeps its pod's revision, but a deleted pod cannot get it back. Pods that
+ * have been ready are therefore replaced one at a time, and not while the new revision is failing.
  */
 final class UpdateStep {
   /**
@@ -18,6 +22,9 @@ final class UpdateStep {
    * the moment for which a restarted kubelet reports its pods as not ready.
    */
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
+
+  /** The uptime after which Kafka is not considered to be in a crash loop. */
+  private static final Duration STABLE_UPTIME = Duration.ofMinutes(1);
 
   private final List<KafkaPod> podsToDelete;
   private final Optional<KafkaPod> podToEvict;
@@ -38,8 +45,7 @@ final class UpdateStep {
     List<KafkaPod> outdated = filter(pods, KafkaPod::isOutdated);
     List<KafkaPod> unavailable = filter(pods, pod -> !pod.isAvailable());
 
-    // A pod in which Kafka is not running serves no client, and the new template may be its fix.
-    List<KafkaPod> down = filter(outdated, pod -> !pod.isRunning() && !pod.isReady());
+    List<KafkaPod> down = stoppedPodsToDelete(pods, outdated);
     if (!down.isEmpty()) {
       return delete(down, "Kafka was not running");
     }
@@ -62,6 +68,28 @@ final class UpdateStep {
         outdated.isEmpty() ? blockers : blockers + " Outdated pods: " + namesOf(outdated) + ".");
   }
 
+  /** Returns the pods to delete because Kafka is not running, and the commit may be their fix. */
+  private static List<KafkaPod> stoppedPodsToDelete(List<KafkaPod> pods, List<KafkaPod> outdated) {
+    List<KafkaPod> stopped = filter(outdated, pod -> !pod.isRunning() && !pod.isReady());
+    List<KafkaPod> neverReady = filter(stopped, pod -> !pod.hasBeenReady());
+    if (!neverReady.isEmpty()) {
+      return neverReady;
+    }
+    return pods.stream().anyMatch(UpdateStep::mayHaveFailingRevision) ? List.of() : longestUnready(stopped);
+  }
+
+  private static boolean mayHaveFailingRevision(KafkaPod pod) {
+    if (pod.isOutdated()) {
+      // This pod may be between two crashes, and is then the one to try the new revision.
+      return !pod.hasBeenReady() && !isStable(pod);
+    }
+    return !pod.hasBeenReady() || !isStable(pod);
+  }
+
+  private static boolean isStable(KafkaPod pod) {
+    return pod.isAvailable() || pod.isRunningFor(STABLE_UPTIME);
+  }
+
   /**
    * Returns the pods to delete if Kafka runs but no broker becomes ready, so that no eviction would
    * ever be granted.
@@ -77,13 +105,30 @@ final class UpdateStep {
     if (!isStalled) {
       return List.of();
     }
-    if (brokers.stream().noneMatch(KafkaPod::acceptsConnections)) {
+    List<KafkaPod> dispensable = dispensablePods(pods, candidates);
+    List<KafkaPod> neverReady = filter(dispensable, pod -> !pod.hasBeenReady());
+    if (!neverReady.isEmpty()) {
+      return neverReady;
+    }
+    // Without a quorum, a pod with a fix cannot become ready. It can only keep running.
+    boolean isNewRevisionStable = pods.stream().allMatch(pod -> pod.isOutdated() || isStable(pod));
+    return isNewRevisionStable ? longestUnready(dispensable) : List.of();
+  }
+
+  /** Returns the candidates that can stop although brokers that are not ready may serve clients. */
+  private static List<KafkaPod> dispensablePods(List<KafkaPod> pods, List<KafkaPod> candidates) {
+    if (pods.stream().filter(KafkaPod::isBroker).noneMatch(KafkaPod::acceptsConnections)) {
       return candidates;
     }
-    // Brokers that are not ready can still serve clients, so keep all but one pod running.
-    return pods.stream().allMatch(KafkaPod::acceptsConnections)
-        ? candidates.subList(0, 1)
-        : List.of();
+    if (pods.stream().allMatch(KafkaPod::acceptsConnections)) {
+      return candidates.subList(0, 1);
+    }
+    return filter(candidates, pod -> !pod.acceptsConnections());
+  }
+
+  /** Returns at most one pod: the first to have failed. */
+  private static List<KafkaPod> longestUnready(List<KafkaPod> pods) {
+    return pods.stream().sorted(Comparator.comparing(KafkaPod::readinessChangeTime)).limit(1).collect(toList());
   }
 
   private static UpdateStep delete(List<KafkaPod> pods, String reason) {

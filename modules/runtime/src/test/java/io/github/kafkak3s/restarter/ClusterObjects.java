@@ -40,13 +40,14 @@ final class ClusterObjects {
    * Returns a pod, or a missing node for the state {@code missing}.
    *
    * @param description the revision ({@code old} or {@code new}), the state, and optionally the
-   *     seconds since the readiness changed, such as {@code old ready 5}; the default is a minute
+   *     seconds since the readiness changed, such as {@code old ready 5}; the default is a minute.
+   *     The prefix {@code proven} means that the pod has been ready before
    */
   static JsonNode pod(String name, String description) {
     if (description.equals("missing")) {
       return MissingNode.getInstance();
     }
-    List<String> words = List.of(description.split(" ", -1));
+    List<String> words = List.of(description.replace("proven ", "").split(" ", -1));
     String state = words.get(1);
     String since =
         NOW.minusSeconds(words.size() > 2 ? Long.parseLong(words.get(2)) : 60).toString();
@@ -69,6 +70,7 @@ final class ClusterObjects {
           .put("message", "0/3 nodes are available.");
       return pod;
     }
+    status.put("startTime", description.startsWith("proven ") ? NOW.minusSeconds(86_400).toString() : since);
     boolean isReady = state.equals("ready") || state.equals("terminating");
     condition
         .put("type", "Ready")
@@ -83,9 +85,9 @@ final class ClusterObjects {
     boolean isRunning = !state.equals("formatting") && !state.equals("crashing");
     container
         .put("ready", isReady || state.equals("unreachable"))
-        .put("started", isRunning && !state.equals("starting"));
+        .put("started", isRunning && !state.endsWith("starting"));
     if (isRunning) {
-      container.putObject("state").putObject("running");
+      container.putObject("state").putObject("running").put("startedAt", state.equals("restarting") ? NOW.toString() : since);
     } else {
       container.putObject("state").putObject("waiting").put("reason", "CrashLoopBackOff");
     }

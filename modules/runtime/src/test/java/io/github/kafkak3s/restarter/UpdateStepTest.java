@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,35 +89,68 @@ class UpdateStepTest {
         UpdateStep.next(pool("kafka", "old ready, old ready, " + pod)).message());
   }
 
-  @Test
-  void neverDeletesReadyPodNorEvictsBesideUnavailablePod() {
-    List<String> states = new ArrayList<>(List.of("missing"));
-    for (String state :
-        "ready terminating unschedulable formatting crashing starting lagging unreachable"
-            .split(" ", -1)) {
-      for (String format : List.of("old %s 1", "old %s 900", "new %s 1", "new %s 900")) {
-        states.add(format.formatted(state));
-      }
-    }
-    for (String first : states) {
-      for (String second : states) {
-        for (String third : List.of("old ready", "new ready", "old lagging 900")) {
-          String description = String.join(", ", first, second, third);
-          List<KafkaPod> pods = pool("kafka", description);
-          UpdateStep step = UpdateStep.next(pods);
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      new crashing, proven old crashing 5, old ready                         | wait
+      new restarting, proven old crashing 5, old ready                       | wait
+      new lagging 900, proven old crashing 5, old ready                      | wait
+      proven new crashing, proven old crashing 5, old ready                  | wait
+      missing, proven old crashing 5, old ready                              | wait
+      new crashing 900, proven old formatting 900, proven old lagging 900    | wait
+      new crashing 900, proven old starting 900, proven old starting 900     | wait
+      old crashing, proven old crashing 5, old ready                         | delete kafka-2
+      old crashing, old crashing, proven new lagging                         | delete kafka-2 kafka-1
+      proven old crashing, proven old crashing, proven new lagging           | delete kafka-2
+      proven old crashing 5, proven old crashing 90, proven old crashing 5   | delete kafka-1
+      new starting 300, proven old crashing 900, proven old crashing 900     | delete kafka-1
+      """)
+  void keepsPodThatHasBeenReadyWhileNewRevisionFails(String pods, String expected) {
+    assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
+  }
 
-          assertFalse(step.podsToDelete().stream().anyMatch(KafkaPod::isReady), description);
-          assertTrue(step.podsToDelete().stream().allMatch(KafkaPod::isOutdated), description);
-          step.podToEvict().ifPresent(pods::remove);
-          assertTrue(
-              step.podToEvict().isEmpty() || pods.stream().allMatch(KafkaPod::isAvailable),
-              description);
-        }
+  @Test
+  void isSafeInAllStatesOfThreePods() {
+    Map<KafkaPod, String> states = new HashMap<>();
+    List<KafkaPod> firsts = podInAllStates(states);
+    List<KafkaPod> seconds = podInAllStates(states);
+    List<KafkaPod> thirds = podInAllStates(states);
+    for (KafkaPod first : firsts) {
+      for (KafkaPod second : seconds) {
+        thirds.forEach(third -> assertSafe(List.of(first, second, third), states));
       }
     }
   }
 
-  private static List<KafkaPod> pool(String name, String descriptions) {
+  /** Returns one pod in each state, and adds the descriptions to the given map. */
+  private static List<KafkaPod> podInAllStates(Map<KafkaPod, String> states) {
+    List<String> descriptions = new ArrayList<>(List.of("missing", "old terminating"));
+    for (String format : List.of("old %s 1", "old %s 900", "new %s 1", "new %s 900")) {
+      descriptions.addAll(List.of(format.formatted("ready"), format.formatted("unschedulable")));
+      // The states formatting and unreachable differ from crashing and lagging only in the message.
+      for (String state : List.of("crashing", "restarting", "starting", "lagging")) {
+        descriptions.addAll(List.of(format.formatted(state), "proven " + format.formatted(state)));
+      }
+    }
+    List<KafkaPod> pods = pool("kafka", String.join(", ", descriptions));
+    pods.forEach(pod -> states.put(pod, descriptions.get(pods.indexOf(pod))));
+    return pods;
+  }
+
+  private static void assertSafe(List<KafkaPod> pods, Map<KafkaPod, String> states) {
+    String all = pods.stream().map(states::get).collect(Collectors.joining(", "));
+    UpdateStep step = UpdateStep.next(pods);
+
+    assertFalse(step.podsToDelete().stream().anyMatch(KafkaPod::isReady), all);
+    assertTrue(step.podsToDelete().stream().allMatch(KafkaPod::isOutdated), all);
+    step.podToEvict().ifPresent(evicted ->
+        assertTrue(pods.stream().allMatch(pod -> pod.equals(evicted) || pod.isAvailable()), all));
+    if (step.podsToDelete().stream().anyMatch(pod -> states.get(pod).startsWith("proven"))) {
+      assertEquals(1, step.podsToDelete().size(), all);
+      assertFalse(all.matches(".*(missing|terminating|new (crashing|restarting|unschedulable)).*"), all);
+    }
+  }
+
+  static List<KafkaPod> pool(String name, String descriptions) {
     List<String> states = List.of(descriptions.split(", ", -1));
     List<KafkaPod> pods = new ArrayList<>();
     for (String state : states) {

@@ -176,6 +176,32 @@ class RestarterE2E {
     });
   }
 
+  /** The quorum is down while the second container restarts, so no client is measured. */
+  @Test
+  @Order(80)
+  void crashingCommitDoesNotSpreadToPodWhoseContainerRestarts() {
+    testCluster.skipAfterFailure();
+    String uids = uidsOf(SECOND, LAST);
+    testCluster.project().sh("mkdir working && cp -R kafka.yaml deploy working").outputOrFail();
+    testCluster.deployEdit(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
+    awaitCrash(FIRST);
+
+    // The kubelet restarts a container at once after its first exit, and backs off after the second.
+    for (int exits = 0; exits < 2; exits++) {
+      String containerId = "{.status.containerStatuses[0].containerID}";
+      String container = podField(SECOND, containerId);
+      testCluster.namespace().exec(SECOND, "kafka", "kill 1");
+      Wait.until(SECOND + " has a new container", () -> !podField(SECOND, containerId).equals(container));
+      assertEquals(uids, uidsOf(SECOND, LAST));
+      Wait.until(SECOND + " is ready", () -> podField(SECOND, "{.status.containerStatuses[0].ready}").equals("true"));
+    }
+
+    testCluster.project().sh("rm -r deploy && cp -R working/* .").outputOrFail();
+    testCluster.applyManifests();
+    restarter.awaitEndOfUpdate();
+    assertEquals(uids, uidsOf(SECOND, LAST));
+  }
+
   private static void writeKafkaYaml() {
     String pool = "replicas: 1, podLabels: {drill: " + testCluster.namespace().name() + "}, "
         + TestCluster.SMALL_POOL_FIELDS.replace("size: 1Gi", "size: 1Gi, volumes: 2");
