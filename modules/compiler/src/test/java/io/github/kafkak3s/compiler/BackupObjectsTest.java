@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects that {@code backup} and {@code restore} generate. */
 class BackupObjectsTest {
@@ -29,6 +30,7 @@ class BackupObjectsTest {
   @TempDir
   private Path project;
 
+  private String clusterName = "kafka";
   private String version = "4.3.1";
 
   @ParameterizedTest
@@ -81,6 +83,41 @@ class BackupObjectsTest {
     assertEquals("false", object(bundle, "kafka-prune-cronjob").textAt("spec", "suspend"));
     assertEquals("present", settings(bundle, "backup").get("declared/orders/state"));
     assertEquals("5242880", settings(bundle, "backup").get("throttle"));
+  }
+
+  @Test
+  void everyJobThatHoldsABrokersPvcHasADeadline() {
+    Compilation bundle = compile(S3 + ", whenLost: restore", RESTORE.formatted(""));
+    List<String> jobs = GoldenBundles.outputFiles(bundle).values().stream()
+        .filter(text -> text.contains("claimName: data-kafka-0"))
+        .toList();
+    assertEquals(3, jobs.size());
+    jobs.forEach(job -> assertTrue(job.contains("activeDeadlineSeconds: 43200"), job));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {S3 + ", secret: storge", S3 + ", image: 'restic/restic:0.18.11'", "repository: 'nfs:nas:/typo'"})
+  void commitThatFixesTheRecoveryPodReplacesItsCronJob(String mistake) {
+    assertNotEquals(recoverCronJobName(S3), recoverCronJobName(mistake));
+  }
+
+  @Test
+  void unrelatedCommitKeepsTheRecoveryCronJob() {
+    assertEquals(recoverCronJobName(S3), recoverCronJobName(S3 + ", keep: 3d"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"33, 52", "34, 42"})
+  void recoveryCronJobHasAHashOnlyIfItFitsIntoTheName(int clusterNameLength, int length) {
+    clusterName = "k".repeat(clusterNameLength);
+    assertEquals(length, recoverCronJobName(S3).length());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka-check-job", "kafka-restore-job"})
+  void fluxMayReplaceJobThatAnOverlayChanges(String name) {
+    YamlNode job = object(compile(S3, RESTORE.formatted("")), name);
+    assertEquals("enabled", job.textAt("metadata", "annotations", "kustomize.toolkit.fluxcd.io/force"));
   }
 
   @Test
@@ -227,6 +264,10 @@ class BackupObjectsTest {
     assertFalse(compile(S3, "metrics: {}").notes().toString().contains("docker.io"));
   }
 
+  private String recoverCronJobName(String backup) {
+    return object(compile(backup + ", whenLost: restore"), clusterName + "-recover-cronjob").textAt("metadata", "name");
+  }
+
   private String checkJobName(String backup) {
     return object(compile(backup), "kafka-check-job").textAt("metadata", "name");
   }
@@ -241,13 +282,13 @@ class BackupObjectsTest {
     String text = """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
-        metadata: {name: kafka, namespace: kafka}
+        metadata: {name: %s, namespace: kafka}
         spec:
           version: %s
           nodePools: {kafka: {replicas: 3, storage: {size: 9Gi}}}
           topics: {orders: {partitions: 3}}
           backup: {%s}
-        %s""".formatted(version, backup, String.join("\n", fields).indent(2));
+        %s""".formatted(clusterName, version, backup, String.join("\n", fields).indent(2));
     return KafkaCompiler.compile(
         project, project.resolve("kafka.yaml"), text, Optional.empty(), findings);
   }
@@ -270,6 +311,6 @@ class BackupObjectsTest {
   }
 
   private static String text(Compilation bundle, String name) {
-    return GoldenBundles.outputFiles(bundle).get("kafka/" + name + ".yaml");
+    return GoldenBundles.outputFiles(bundle).get(bundle.bundles().get(0).directory() + "/" + name + ".yaml");
   }
 }

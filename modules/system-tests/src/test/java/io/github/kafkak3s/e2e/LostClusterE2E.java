@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * End-to-end test that deletes the namespace of a one-broker cluster twice: with and without
+ * End-to-end test that deletes the namespace of a one-broker cluster, with and without
  * {@code backup.whenLost: restore}. It deploys with Argo CD if the run has one.
  */
 @OnCluster
@@ -26,6 +26,23 @@ class LostClusterE2E {
 
   private static final BackupFixture site = new BackupFixture(testCluster);
   private static final Pattern RESTORE_ADVICE = Pattern.compile("restore: \\{before: [-0-9TZ:]+}");
+
+  private static final Duration STORAGE_OUTAGE = Duration.ofMinutes(10);
+
+  /** A web server without files, like a reverse proxy that has no route to the storage yet. */
+  private static final String EMPTY_SERVER = """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: empty, labels: {app: empty}}
+      spec:
+        terminationGracePeriodSeconds: 1
+        containers:
+          - name: http
+            image: docker.io/rclone/rclone:1.71.0
+            args: [serve, http, /data, --addr, ":9000"]
+            volumeMounts: [{name: data, mountPath: /data}]
+        volumes: [{name: data, emptyDir: {}}]
+      """;
 
   private static String written;
 
@@ -43,6 +60,22 @@ class LostClusterE2E {
   }
 
   @Test
+  @Order(15)
+  void recoveryJobThatCannotStartEndsWithTheCommitThatFixesIt() throws Throwable {
+    site.runScenario(() -> {
+      TestNamespace namespace = testCluster.namespace();
+      deployAndPruneJobs("secret: storage", "secret: storge");
+      // Like a scheduled Job, this Job is owned by its CronJob.
+      namespace.kubectl("create", "job", "--from=" + committed("recover-cronjob"), "stuck");
+      Wait.until("the pod waits for the Secret", () -> namespace.kubectl("describe", "pods", "-l", "job-name=stuck").contains("FailedMount"));
+
+      deployAndPruneJobs("secret: storge", "secret: storage");
+      Wait.until("no pod has the mistake", () -> !namespace.kubectl("get", "pods", "-o=json").contains("storge"));
+      Wait.until("a scheduled run has succeeded", () -> !namespace.kubectl("get", committed("recover-cronjob"), "-o=jsonpath={.status.lastSuccessfulTime}").isBlank());
+    });
+  }
+
+  @Test
   @Order(20)
   void restoresItselfWithoutCommit() throws Throwable {
     site.runScenario(() -> {
@@ -54,6 +87,31 @@ class LostClusterE2E {
 
       site.assertNoRecordsLost("automatic restore", written, TOPICS);
       assertShowsComparison("automatic restore: to ");
+    });
+  }
+
+  @Test
+  @Order(25)
+  void restoresItselfAfterStorageHasAnsweredNotFound() throws Throwable {
+    site.runScenario(() -> {
+      TestProject project = testCluster.project();
+      // Only with a region does restic take an HTTP 404 for a missing repository.
+      project.write("storage.yaml", project.read("storage.yaml").replace("{AWS_", "{AWS_DEFAULT_REGION: us-east-1, AWS_"));
+      project.write("empty.yaml", EMPTY_SERVER);
+      kubectlInStorageNamespace("create -f empty.yaml");
+      kubectlInStorageNamespace("wait --for=condition=Ready pod/empty --timeout=5m");
+      kubectlInStorageNamespace("set selector service/s3 app=empty");
+      loseNamespaceAndRedeploy();
+      Instant end = Instant.now().plus(STORAGE_OUTAGE);
+      Wait.until("the check has failed", () -> testCluster.namespace().kubectl("get", "pods", "-o=json").contains("kind=repository"));
+      Wait.until("the outage is over", () -> Instant.now().isAfter(end));
+      assertFalse(site.runKafkaTopics("--list").contains("orders"));
+
+      kubectlInStorageNamespace("set selector service/s3 app=s3");
+      // The recovery Jobs of the outage have failed, which awaitProvisioner would not accept.
+      Wait.until("the provisioner is ready", () -> testCluster.namespace().tryKubectl("rollout", "status", "deployment/kafka-provision", "--timeout=20s").status() == 0);
+      System.out.println("Restored " + Duration.between(end, Instant.now()) + " after the outage");
+      site.assertNoRecordsLost("restore after a storage outage", written, TOPICS);
     });
   }
 
@@ -84,6 +142,23 @@ class LostClusterE2E {
       site.assertNoRecordsLost("restore as status advises", written, TOPICS);
       assertShowsComparison("restore: to ");
     });
+  }
+
+  private static void deployAndPruneJobs(String text, String replacement) {
+    String[] replaced = {committed("recover-cronjob"), committed("check-job")};
+    testCluster.deployEdit(text, replacement);
+    testCluster.prune(replaced);
+  }
+
+  /** Returns the kind and the hashed name of the object in a generated file. */
+  private static String committed(String file) {
+    String path = "deploy/kafka/kafka-" + file + ".yaml";
+    return testCluster.namespace().kubectl("get", "-f", path, "-o=name").strip();
+  }
+
+  private static void kubectlInStorageNamespace(String arguments) {
+    String namespace = testCluster.namespace().name() + "-s3";
+    testCluster.project().sh("kubectl -n " + namespace + " " + arguments).outputOrFail();
   }
 
   /**

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Backup;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
@@ -30,10 +31,14 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int CHECK_RETRIES = 1_000_000;
 
   /**
-   * The deadline of a backup Job. It limits how long the hard links of a stuck backup can keep
-   * deleted segments on the disk.
+   * The deadline of every Job except the check. It limits how long a stuck pod can hold a broker's
+   * PVC, and how long its hard links can keep deleted segments on the disk. A restore that takes
+   * longer resumes in its next Job.
    */
   private static final long DEADLINE_SECONDS = Duration.ofHours(12).toSeconds();
+
+  /** The 52 characters of a CronJob's name, less a hyphen and the hash. */
+  private static final int MAX_NAME_LENGTH_BEFORE_HASH = 41;
 
   /** The exit code with which {@code backup.jar} reports an error that a retry cannot fix. */
   private static final int PERMANENT_FAILURE_EXIT_CODE = 2;
@@ -64,7 +69,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         }
       }
       if (backup.restoresAutomatically()) {
-        add.accept(renderRecoverCronJob(name));
+        addRecoverCronJob(renderRecoverCronJob(name), add, addWithHashedName);
       }
       if (cluster
           .metrics()
@@ -72,6 +77,19 @@ record BackupRenderer(Cluster cluster, Backup backup) {
           .isPresent()) {
         add.accept(renderAlerts(interval));
       }
+    }
+  }
+
+  /**
+   * Adds the recovery CronJob under a hashed name. A Job keeps the template that it was created with,
+   * and blocks later runs. A commit that fixes the template therefore has to replace the CronJob,
+   * whose deletion also deletes that Job.
+   */
+  private void addRecoverCronJob(HasMetadata cronJob, Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
+    if (keepsReleasedJobs() || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
+      add.accept(cronJob);
+    } else {
+      var unused = addWithHashedName.apply(cronJob);
     }
   }
 
@@ -140,7 +158,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
             .map(time -> " " + time)
             .orElse("");
     metadata.getAnnotations().put("kafka-k3s/checks", inputs);
-    return new GenericObject("batch/v1", "Job", metadata, renderJobSpec(pod, CHECK_RETRIES));
+    return renderJob(metadata, renderJobSpec(pod, CHECK_RETRIES));
   }
 
   /**
@@ -149,26 +167,38 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * would block the deletion of the broker's PVC.
    */
   private HasMetadata renderRecoverCronJob(String settings) {
-    Map<String, Object> job = renderJobSpec(renderRestorePod("recover", settings), 0);
+    Map<String, Object> job = renderRestoreJobSpec("recover", settings, 0);
     job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
     return renderCronJob(cluster.name() + "-recover", "2-59/5 * * * *", isClusterStopped(), job);
   }
 
-  private PodSpec renderRestorePod(String command, String settings) {
+  private Map<String, Object> renderRestoreJobSpec(String command, String settings, int retries) {
     PodSpec pod = new BackupPod(cluster, backup, command, settings)
         .buildColocatedWithBroker(cluster.brokers().get(0));
     pod.setRestartPolicy("Never");
-    return pod;
+    Map<String, Object> job = renderJobSpec(pod, retries);
+    if (!keepsReleasedJobs()) {
+      job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
+    }
+    return job;
   }
 
   private HasMetadata renderRestoreJob(String settings) {
-    Map<String, Object> job = renderJobSpec(renderRestorePod("restore", settings), 6);
+    Map<String, Object> job = renderRestoreJobSpec("restore", settings, 6);
     job.put(
         "podFailurePolicy",
         PodFailurePolicy.failOnExitCode("restore", PERMANENT_FAILURE_EXIT_CODE));
     job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);
     ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-restore");
     metadata.getAnnotations().put("kafka-k3s/restore-id", backup.restoreId().orElseThrow());
+    return renderJob(metadata, job);
+  }
+
+  private HasMetadata renderJob(ObjectMeta metadata, Map<String, Object> job) {
+    if (!keepsReleasedJobs()) {
+      // An overlay can change the immutable template without changing the hash in the Job's name.
+      metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
+    }
     return new GenericObject("batch/v1", "Job", metadata, job);
   }
 
@@ -216,6 +246,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "PrometheusRule",
         Labels.createMetadata(cluster, cluster.name() + "-backup"),
         GenericObject.parseSpec(rules));
+  }
+
+  private boolean keepsReleasedJobs() {
+    return cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP);
   }
 
   private boolean isClusterStopped() {
