@@ -44,7 +44,9 @@ jobs:
           - DedicatedE2E,GrowthE2E
           - ScalingE2E,BackupE2E
           - DisasterRecoveryE2E
-          - LostClusterE2E,CaRotationE2E
+          - LostClusterE2E
+          - CaRotationE2E
+          - EverydayChangesE2E
           - RestarterE2E
           - RestarterPoolsE2E,RestarterGrowthE2E
           - KeptFilesE2E,OldMetadataE2E
@@ -53,7 +55,10 @@ jobs:
           - CertManagerE2E,CertManagerMutualTlsE2E
           - GatewayE2E
         include:
-          # K3s includes the CRDs of Gateway API from 1.37 on.
+          # Kubernetes 1.37 changes how StatefulSets are updated without the restarter.
+          - tests: SecuredE2E,UpgradeE2E
+            k3s: v1.37.1-k3s1
+          # TLSRoutes need K3s 1.34.9, 1.35.6, 1.36.2 or later.
           - tests: GatewayE2E
             k3s: v1.37.1-k3s1
     env:
@@ -92,9 +97,13 @@ jobs:
           spec:
             valuesContent: |
               providers: {kubernetesGateway: {enabled: true}}
-              ports: {kafka: {port: 9094, exposedPort: 9094, expose: {default: true}}}
+              ports:
+                web: {asDefault: true}
+                websecure: {asDefault: true}
+                kafka: {port: 9094, exposedPort: 9094, expose: {default: true}}
           YAML
-          kubectl -n kube-system wait --for=create service/traefik deployment/traefik --timeout=5m
+          kubectl -n kube-system wait --for=create service/traefik --timeout=5m
+          kubectl -n kube-system wait --for=create deployment/traefik --timeout=5m
           kubectl -n kube-system wait --for=jsonpath='{.spec.ports[?(@.name=="kafka")].port}'=9094 service/traefik --timeout=5m
           kubectl -n kube-system rollout status deployment/traefik --timeout=5m
           echo "TRAEFIK_IP=$(kubectl -n kube-system get service traefik -o jsonpath='{.spec.clusterIP}')" >>"$GITHUB_ENV"
