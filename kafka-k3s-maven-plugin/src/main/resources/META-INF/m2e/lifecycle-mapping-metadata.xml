@@ -8,6 +8,7 @@
           <goal>check</goal>
           <goal>explain</goal>
           <goal>generate</goal>
+          <goal>plan</goal>
           <goal>forward</goal>
           <goal>go-offline</goal>
           <goal>help</goal>

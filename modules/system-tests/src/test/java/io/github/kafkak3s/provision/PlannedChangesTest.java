@@ -39,6 +39,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.apache.kafka.common.resource.PatternType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -54,8 +55,8 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class PlannedChangesTest {
   private static final long SEED = Long.getLong("kafka-k3s.seed", 1);
-  private static final int COMMITS = 20;
-  private static final int EDITS_PER_COMMIT = 4;
+  private static final int COMMITS = Integer.getInteger("kafka-k3s.commits", 6);
+  private static final int EDITS_PER_COMMIT = 8;
 
   /** The properties for which the plan shows the effective value, even if it is inherited. */
   private static final Set<String> EFFECTIVE = TopicRetention.PROPERTIES;
@@ -85,6 +86,9 @@ class PlannedChangesTest {
           for (int edit = 0; edit < EDITS_PER_COMMIT; edit++) {
             file.editTopicOrUser();
           }
+          if (commit == COMMITS - 1) {
+            file.deleteTopicsAndUsers();
+          }
           Plan plan = project.commit(file.text());
           for (Change change : plan.changes()) {
             if (change.subject() == Subject.TOPIC || change.subject() == Subject.USER) {
@@ -93,7 +97,7 @@ class PlannedChangesTest {
             }
           }
           provision(project, cluster, client);
-          assertEquals(expected, awaitState(admin, expected), file.text() + plan);
+          assertEquals(expected, awaitState(admin, expected), file.text());
         }
         assertEquals(6, kinds.size(), "topics and users are added, changed and deleted: " + kinds);
       }
@@ -175,7 +179,8 @@ class PlannedChangesTest {
       valuesOf(acl.entry().principal().replace("User:", "user "), state).add("acl=" + format(acl));
     }
     admin
-        .describeClientQuotas(ClientQuotaFilter.all())
+        .describeClientQuotas(
+            ClientQuotaFilter.contains(List.of(ClientQuotaFilterComponent.ofEntityType("user"))))
         .entities()
         .get()
         .forEach((entity, quotas) ->

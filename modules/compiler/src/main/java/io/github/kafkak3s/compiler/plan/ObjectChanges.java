@@ -52,8 +52,10 @@ record ObjectChanges(IndexedBundle before, IndexedBundle after) {
           || isNodeConfig(field, before)
           || isNodeConfig(field, after);
     }
-    // The provisioner mounts each user's password, and all programs run in Kafka's image.
+    // The provisioner mounts each user's password, the restarter's arguments identify the
+    // rollout, and all programs run in Kafka's image.
     return field.contains(".volumes[passwords]")
+        || field.endsWith(".containers[restarter].args")
         || field.contains(".volumeMounts[passwords]")
         || (isKafkaImage(detail.before(), before) && isKafkaImage(detail.after(), after));
   }

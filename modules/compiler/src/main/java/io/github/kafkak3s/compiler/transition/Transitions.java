@@ -204,7 +204,7 @@ public final class Transitions {
     if (!secrets.isEmpty()) {
       breaking.addStep(new ManualStep(
           SECRET_NEEDED,
-          "%screate the Secrets that the pods need to start (%s), unless they already exist"
+          "%screate the required Secrets (%s), unless they already exist"
               .formatted(when, String.join(", ", secrets)),
           "mvn kafka-k3s:secrets" + breaking.environmentOption(),
           !existingSecrets.isEmpty()));

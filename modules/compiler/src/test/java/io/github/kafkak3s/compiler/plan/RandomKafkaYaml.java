@@ -64,6 +64,12 @@ public final class RandomKafkaYaml {
     topics.put(topic, deletes ? ABSENT : fields);
   }
 
+  /** Declares every topic and user absent. */
+  public void deleteTopicsAndUsers() {
+    topics.replaceAll((name, fields) -> ABSENT);
+    users.replaceAll((name, fields) -> ABSENT);
+  }
+
   /** Makes an edit of any kind, which may leave the file as it is. */
   void editAnything() {
     int field = random.nextInt(CLUSTER_FIELDS.size());

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.plan.Change;
+import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
@@ -40,8 +42,9 @@ class TransitionsTest {
     writeCommittedBundles(output, change);
     List<Bundle> after = change.compileAfterChange();
     Findings findings = new Findings();
+    Planner planner = new Planner();
     BundleChanges changes = Transitions.compareBundles(
-        CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
+        CommittedBundles.of(output, "deploy"), after, Set.of(), findings, planner);
     String said = findings.sorted().stream()
             .map(finding -> finding + "\n  help: " + finding.help() + "\n")
             .collect(Collectors.joining())
@@ -55,6 +58,12 @@ class TransitionsTest {
                 + command + "\n")
             .collect(Collectors.joining());
     change.assertExpectedOutput(said);
+    List<Change> planned =
+        planner.changesByDirectory().values().stream().flatMap(List::stream).toList();
+    assertTrue(said.isEmpty() || !planned.isEmpty(), "a change with findings or steps has a plan");
+    assertTrue(
+        planned.stream().noneMatch(each -> each.subject() == Change.Subject.FILE),
+        planned::toString);
 
     Set<String> all = Set.copyOf(TransitionRules.ids());
     assertEquals(
@@ -141,7 +150,7 @@ class TransitionsTest {
     BundleChanges changes = Transitions.compareBundles(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
     assertEquals(
-        "create the Secrets that the pods need to start (kafka-tls, kafka-user-reports, kafka-user-shop), unless they already exist",
+        "create the required Secrets (kafka-tls, kafka-user-reports, kafka-user-shop), unless they already exist",
         changes.steps().get("kafka").get(0).instruction());
   }
 
@@ -280,7 +289,8 @@ class TransitionsTest {
   private static List<Finding> findingsFor(
       Path output, List<Bundle> bundles, Set<String> accepted) {
     Findings findings = new Findings();
-    Transitions.compareBundles(CommittedBundles.of(output, "deploy"), bundles, accepted, findings);
+    Transitions.compareBundles(
+        CommittedBundles.of(output, "deploy"), bundles, accepted, findings, new Planner());
     return findings.sorted();
   }
 }
