@@ -518,11 +518,13 @@ public final class GeneratedCluster implements AutoCloseable {
     String said = "";
     for (YamlNode deployment : objectsOfKind("Deployment")) {
       List<String> arguments =
-          deployment.scalarsAt("spec", "template", "spec", "initContainers", "0", "args").stream()
+          deployment.scalarsAt("spec", "template", "spec", "containers", "0", "args").stream()
               .map(word -> word.text().replace(MOUNT_PREFIX, mountedPath("").toString()))
               .toList();
-      if (arguments.isEmpty()) {
-        continue; // skip the exporter Deployment
+      if (!deployment
+          .textAt("spec", "template", "spec", "containers", "0", "name")
+          .equals("provision")) {
+        continue; // skip the exporter and the restarter
       }
       List<String> command =
           machine.buildCommandLine("-Xmx64m", "io.github.kafkak3s.provision.Provision", arguments);
