@@ -27,8 +27,6 @@ public record StrimziModel(
     List<StrimziPool> pools,
     boolean hasAllPools,
     List<DeclaredTopic> topics) {
-  private static final String LAST_LINE_WITH_ZOOKEEPER = "3.9.0";
-
   static StrimziModel of(StrimziCluster cluster, ManifestSet set, OptionCatalogues catalogues) {
     List<StrimziPool> declared =
         cluster.usesNodePools() ? cluster.nodePools() : List.of(cluster.inlinePool());
@@ -64,7 +62,7 @@ public record StrimziModel(
       return KafkaReleases.bestMatchFor(cluster.version().get());
     }
     return cluster.usesZooKeeper()
-        ? KafkaReleases.suggestionFor(LAST_LINE_WITH_ZOOKEEPER)
+        ? KafkaReleases.lastBefore(KafkaReleases.Threshold.KRAFT_ONLY)
         : KafkaReleases.newest();
   }
 
