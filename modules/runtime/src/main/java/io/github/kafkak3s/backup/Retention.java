@@ -1,6 +1,7 @@
 package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.provision.LongerRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +40,7 @@ final class Retention {
   private final Admin admin;
   private final Settings settings;
   private final BackupLedger ledger;
-  private Config defaults;
+  private final Map<String, String> defaults = new HashMap<>();
 
   Retention(Admin admin, Settings settings, BackupLedger ledger) {
     this.admin = admin;
@@ -68,13 +69,16 @@ final class Retention {
   }
 
   /** Returns the ledger entry that must be written before a topic is created. */
-  Map<String, String> holdEntry(TopicToRestore topic) {
+  Map<String, String> holdEntry(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
     return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, SUSPENDED.keySet()));
   }
 
-  private String holdValue(TopicToRestore topic, Collection<String> names) {
+  private String holdValue(TopicToRestore topic, Collection<String> names)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> config = configOf(topic);
     Map<String, String> originals = new TreeMap<>();
-    names.forEach(name -> originals.put(name, topic.config().getOrDefault(name, "")));
+    names.forEach(name -> originals.put(name, config.getOrDefault(name, "")));
     return BackupLedger.holdValue(settings.restoreId(), originals);
   }
 
@@ -95,11 +99,13 @@ final class Retention {
           || topic.partitions().stream()
               .anyMatch(each -> retained.getOrDefault(each, 0L) > topic.startOffset(each));
       boolean staysSuspended = wouldDelete && mayStaySuspended(topic);
+      Map<String, String> config = new HashMap<>(configOf(topic));
+      if (staysSuspended) {
+        List.of(MILLIS, BYTES).forEach(name -> config.put(name, SUSPENDED.get(name)));
+      }
       List<AlterConfigOp> operations = new ArrayList<>();
-      for (String name : SUSPENDED.keySet()) {
-        String value = staysSuspended && !name.equals(POLICY)
-            ? SUSPENDED.get(name)
-            : topic.config().get(name);
+      for (String name : LongerRetention.PROPERTIES) {
+        String value = config.get(name);
         operations.add(new AlterConfigOp(
             new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET));
       }
@@ -168,21 +174,36 @@ final class Retention {
   /** Returns a retention limit of a topic, or a negative number if it has none. */
   private long limit(TopicToRestore topic, String name)
       throws ExecutionException, InterruptedException {
-    Map<String, String> config = topic.config();
-    return config.getOrDefault(POLICY, defaultValue(POLICY)).contains("delete")
-        ? Long.parseLong(config.getOrDefault(name, defaultValue(name)).strip())
+    Map<String, String> config = configOf(topic);
+    return config.getOrDefault(POLICY, defaults().get(POLICY)).contains("delete")
+        ? Long.parseLong(config.getOrDefault(name, defaults().get(name)).strip())
         : -1;
   }
 
-  private String defaultValue(String name) throws ExecutionException, InterruptedException {
-    if (defaults == null) {
+  /**
+   * Returns the overrides that a topic gets after its suspension. Under its own name, it keeps at
+   * least as much as in the backup, because the provisioner may have been holding a reduction.
+   */
+  private Map<String, String> configOf(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    if (!topic.name().equals(topic.savedName())
+        || settings.allows(Settings.Waiver.EXPIRED_RECORDS)) {
+      return topic.config();
+    }
+    return LongerRetention.merge(topic.config(), topic.backedUpTopic().config(), defaults());
+  }
+
+  private Map<String, String> defaults() throws ExecutionException, InterruptedException {
+    if (defaults.isEmpty()) {
       // Validating a topic returns the brokers' defaults under the names of the topic properties.
       NewTopic probe = new NewTopic(BackupLedger.TOPIC + "_defaults", 1, (short) 1);
-      defaults = admin
+      Config config = admin
           .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
           .config(probe.name())
           .get();
+      LongerRetention.PROPERTIES.forEach(
+          name -> defaults.put(name, config.get(name).value()));
     }
-    return defaults.get(name).value();
+    return defaults;
   }
 }

@@ -67,6 +67,9 @@ final class BackupGuard {
   private final boolean hasBackup;
   private final List<Item> restores;
 
+  /** Null until a hold ends. */
+  private BrokerDefaults defaults;
+
   private BackupGuard(
       DesiredState state,
       BackupLedger ledger,
@@ -230,9 +233,7 @@ final class BackupGuard {
         }
         updates.put(BackupLedger.holdKey(topic), null);
         updates.put(RestoredTopic.key(topic), null);
-      } else if (restores.isEmpty() && !isUnfinished(topic)) {
-        new DynamicConfigs(admin)
-            .alter(DynamicConfigs.topicResource(topic), configsAfterHold(topic));
+      } else if (restores.isEmpty() && !isUnfinished(topic) && resumeRetention(admin, topic)) {
         log.printLine("topic " + topic + ": resume retention after the restore");
         updates.put(BackupLedger.holdKey(topic), null);
       }
@@ -252,16 +253,37 @@ final class BackupGuard {
     ledger.write(updates);
   }
 
-  /** Returns the declared values of the held configs, or the originals for an undeclared topic. */
-  private Map<String, String> configsAfterHold(String topic) {
-    Map<String, String> configs =
-        BackupLedger.originalsOfHold(ledger.get(BackupLedger.holdKey(topic)).orElseThrow());
-    configs.replaceAll((name, value) -> value.isEmpty() ? null : value);
-    for (Item declared : state.itemsOfKind("topic")) {
-      if (declared.name().equals(topic)) {
-        configs.replaceAll((name, value) -> declared.options().get(name));
-      }
+  /**
+   * Gives the held configs their original values, or the declared values if those keep more.
+   * Returns false while a broker may still apply a lower default than the declared one.
+   */
+  private boolean resumeRetention(Admin admin, String topic)
+      throws ExecutionException, InterruptedException {
+    if (defaults == null) {
+      defaults = BrokerDefaults.fetch(admin, state);
     }
-    return configs;
+    Map<String, String> originals =
+        BackupLedger.originalsOfHold(ledger.get(BackupLedger.holdKey(topic)).orElseThrow());
+    originals.values().removeIf(String::isEmpty);
+    Map<String, String> resumed = state.itemsOfKind("topic").stream()
+        .filter(declared -> declared.name().equals(topic))
+        .findFirst()
+        .map(declared -> LongerRetention.merge(declared.options(), originals, defaults.declared()))
+        .orElse(originals);
+    Map<String, String> changes = new HashMap<>();
+    for (String name : heldConfigs(topic)) {
+      if (!resumed.containsKey(name) && hasBrokerWithLowerDefault(name)) {
+        return false;
+      }
+      changes.put(name, resumed.get(name));
+    }
+    new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic), changes);
+    return true;
+  }
+
+  private boolean hasBrokerWithLowerDefault(String name) {
+    return defaults.byBroker().values().stream()
+        .anyMatch(broker -> LongerRetention.keepsLess(
+            name, broker.get(name), defaults.declared().get(name)));
   }
 }

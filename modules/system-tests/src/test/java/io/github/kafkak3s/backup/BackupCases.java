@@ -293,27 +293,28 @@ final class BackupCases {
   private void suspendsRetentionUntilRestoreIsRemoved() throws Exception {
     String log = startRestore(
             "old",
-            "restore/topic/history=history",
-            "declared/history/state=present",
-            "declared/history/config/retention.ms=3600000")
+            "restore/topic/history=aged",
+            "declared/aged/state=present",
+            "declared/aged/config/retention.ms=3600000")
         .awaitExit(0);
     assertContains("900 records are older than retention.ms. Its retention is suspended", log);
-    String topic = "topic history retention.ms=3600000";
+    String topic = "topic aged retention.ms=3600000";
     cluster.startProvisioner("backup enabled", "restore old", topic).awaitExit(0);
-    assertEquals("-1", retentionOfHistoryTopic());
-    assertEquals(100, fetchHistoryTopicOffset(OffsetSpec.earliest()));
+    assertEquals("-1", retentionOfCopy());
+    TopicPartition copy = new TopicPartition("aged", 0);
+    assertEquals(Map.of(copy, 100L), Requests.startOffsets(cluster.admin(), List.of(copy)));
     cluster.startProvisioner("backup enabled").awaitExit(0);
-    await("the retention", () -> retentionOfHistoryTopic().equals("3600000"));
+    await("the retention", () -> retentionOfCopy().equals("3600000"));
   }
 
-  private String retentionOfHistoryTopic() throws Exception {
-    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, HISTORY_TOPIC);
+  private String retentionOfCopy() throws Exception {
+    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "aged");
     var configs = cluster.admin().describeConfigs(List.of(topic)).all().get();
     return configs.get(topic).get("retention.ms").value();
   }
 
   private void finishesFailedRestore() throws Exception {
-    deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, HISTORY_TOPIC);
+    deleteTopics(NON_TRANSACTIONAL_TOPIC, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC, "aged");
     String invalid = "declared/history/config/compression.type=zip";
     startRestore("first", "declared/history/state=present", invalid)
         .awaitExit(EXIT_PERMANENT_FAILURE);

@@ -279,6 +279,19 @@ class RestoreTest {
   }
 
   @Test
+  void topicUnderItsOwnNameKeepsAsMuchAsInTheBackup() throws Exception {
+    cluster.deleteTopics("purged");
+    cluster.restore(
+        "restore/topic/purged=purged",
+        "declared/purged/state=present",
+        "declared/purged/config/retention.ms=1",
+        "declared/purged/config/delete.retention.ms=999999999");
+    assertEquals(
+        Map.of("cleanup.policy", "compact", "delete.retention.ms", "999999999"),
+        cluster.topicConfig("purged"));
+  }
+
+  @Test
   void editedRestoreAcceptsItsOwnTopics() throws Exception {
     cluster.restore("restore/topic/large=first");
     cluster.write(new TopicPartition("first", 0), List.of("new"));

@@ -101,16 +101,21 @@ class BackupGuardTest {
   @Test
   void retentionStaysSuspendedUntilRestoreIsRemoved() throws Exception {
     createHeldTopic("declared", "7");
+    createHeldTopic("lowered", "7");
     createHeldTopic("undeclared", "7");
     createHeldTopic("inheriting", "");
     ledger.write(BackupLedger.holdKey("deleted"), BackupLedger.holdValue("r1", Map.of()));
-    String topic = "topic declared retention.ms=5\n";
+    String topic = "topic declared retention.ms=9\ntopic lowered retention.ms=5\n";
     BackupGuard edited = runPass("backup enabled\nrestore r2\nrestoring other\n" + topic);
     assertEquals(Set.of(RETENTION), edited.heldConfigs("declared"));
     assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("undeclared"));
 
+    runPass(topic + "inherited retention.ms=-1");
+    assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("inheriting"));
+
     runPass(topic);
-    assertEquals(Map.of(RETENTION, "5"), cluster.overridesOf("declared"));
+    assertEquals(Map.of(RETENTION, "7"), cluster.overridesOf("lowered"));
+    assertEquals(Map.of(RETENTION, "9"), cluster.overridesOf("declared"));
     assertEquals(Map.of(RETENTION, "7"), cluster.overridesOf("undeclared"));
     assertEquals(Map.of(), cluster.overridesOf("inheriting"));
     assertEquals(Map.of(), ledger.entriesBelow(""));
