@@ -1,6 +1,7 @@
 package io.github.kafkak3s.backup;
 
 import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,13 +114,21 @@ final class Backup {
     Manifest manifest = capture.run();
     Instant point = Snapshot.restorePointOf(capture.time());
     TopicContinuity continuity = new TopicContinuity(previous.child("topic"), settings.retention());
+    for (String name : ledger.entriesBelow(RestoredTopic.key("")).keySet()) {
+      RestoredTopic.find(ledger, name)
+          .filter(RestoredTopic::isDone)
+          .ifPresent(entry -> continuity.addRestoredTopic(name, entry));
+    }
     ledger.entriesBelow(BackupLedger.topicKey("")).forEach((topic, expiry) -> {
       if (expiry.equals(BackupLedger.NEVER_EXPIRES) && manifest.topic(topic).isEmpty()) {
         continuity.addVanishedTopic(topic);
       }
     });
     continuity
-        .compare(manifest, point, progress.restoredTopicIds()::contains)
+        .compare(
+            manifest,
+            point,
+            id -> ledger.get(RestoreProgress.RELEASED_TOPIC_PREFIX + id).isPresent())
         .forEach(report::addWarning);
     continuity.gaps().forEach(gap -> labels.add(Snapshot.GAP_LABEL + "=" + gap));
     for (Disk disk : disks) {

@@ -30,7 +30,7 @@ final class Expiry {
     snapshots.forEach(snapshot -> continued.addAll(snapshot.labels(Snapshot.CONTINUES_LABEL)));
     snapshots.stream().collect(Collectors.groupingBy(Snapshot::history)).forEach((id, history) -> {
       if (!continued.contains(id)) {
-        pin(history, history.get(0), history.get(0));
+        pin(history.get(0), history.get(0));
       }
       pinBeforeGaps(history);
     });
@@ -39,12 +39,14 @@ final class Expiry {
   private void pinBeforeGaps(List<Snapshot> history) {
     for (Snapshot last : Snapshot.newestOfEachBroker(history, 1)) {
       for (String gap : last.labels(Snapshot.GAP_LABEL)) {
-        history.stream()
-            .filter(each -> each.broker().equals(last.broker())
+        // After a restore, the intact snapshot can be a predecessor's.
+        snapshots.stream()
+            .filter(each -> (each.broker().equals(last.broker())
+                    || each.restorePoint().equals(Instant.parse(gap)))
                 && !each.labels(Snapshot.GAP_LABEL).contains(gap))
             .filter(each -> !each.restorePoint().isAfter(Instant.parse(gap)))
             .findFirst()
-            .ifPresent(intact -> pin(history, intact, last));
+            .ifPresent(intact -> pin(intact, last));
       }
     }
   }
@@ -54,13 +56,16 @@ final class Expiry {
    *
    * @param evidence the snapshot from which the next pruning draws the same conclusion
    */
-  private void pin(List<Snapshot> history, Snapshot intact, Snapshot evidence) {
+  private void pin(Snapshot intact, Snapshot evidence) {
     if (settings.abandons(intact)) {
       return;
     }
     Instant point = intact.restorePoint();
     List<Snapshot> earlier = new ArrayList<>();
-    for (Snapshot snapshot : history) {
+    for (Snapshot snapshot : snapshots) {
+      if (!snapshot.history().equals(intact.history())) {
+        continue;
+      }
       if (!snapshot.restorePoint().isAfter(point)) {
         earlier.add(snapshot);
       } else if (snapshot.restorePoint().isBefore(point.plus(RestorePlan.ROUND))) {

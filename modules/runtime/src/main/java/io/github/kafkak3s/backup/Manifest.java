@@ -197,6 +197,15 @@ final class Manifest {
       return offsets;
     }
 
+    /** Returns the timestamp of a partition's record at offset 0, or -1 if there is none. */
+    long origin(int number) {
+      return tree.child(number).has("origin") ? tree.child(number).getLong("origin") : -1;
+    }
+
+    void setOrigin(int number, long timestamp) {
+      tree.child(number).put("origin", timestamp);
+    }
+
     void addPosition(int number, Position position) {
       PropertyTree partition = tree.child(number);
       partition.put("position", position.startOffset + " " + position.endOffset);

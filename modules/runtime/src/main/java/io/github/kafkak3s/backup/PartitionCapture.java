@@ -71,6 +71,11 @@ final class PartitionCapture {
         .topic(partition.topic())
         .orElseThrow()
         .addPosition(partition.partition(), position));
+    Requests.origins(admin, online)
+        .forEach((partition, origin) -> manifest
+            .topic(partition.topic())
+            .orElseThrow()
+            .setOrigin(partition.partition(), origin));
     manifest.markWholeCluster();
     return manifest;
   }

@@ -94,12 +94,23 @@ final class Restore {
     if (restoresAll) {
       new History(admin, settings, ledger, restic, report)
           .adopt(repository, plan.moment().history());
+      recordBackedUpTopics();
     }
     progress.markComplete();
     report.markSucceeded(
         report.hasWarnings()
             ? "The restore is complete, with warnings."
             : "The restore is complete.");
+  }
+
+  /** Keeps the provisioner from recreating a topic that vanishes before the next backup. */
+  private void recordBackedUpTopics() throws ExecutionException, InterruptedException {
+    Map<String, String> entries = new HashMap<>();
+    String expiry = Instant.now().plus(RecentBackups.MAX_AGE).toString();
+    outcomes.keySet().stream()
+        .filter(topic -> outcomes.get(topic) != Outcome.SKIPPED)
+        .forEach(topic -> entries.put(BackupLedger.topicKey(topic.name()), expiry));
+    ledger.write(entries);
   }
 
   private RecentBackups findBackups(List<Snapshot> snapshots) throws BackupException {

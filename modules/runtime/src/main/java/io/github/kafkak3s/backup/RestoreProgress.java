@@ -5,7 +5,6 @@ import io.github.kafkak3s.provision.BackupLedger;
 import io.github.kafkak3s.provision.RestoredTopic;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,14 +65,6 @@ final class RestoreProgress {
     }
     entries.keySet().removeIf(key -> ledger.get(key).isPresent());
     ledger.write(entries);
-  }
-
-  Set<String> restoredTopicIds() {
-    Set<String> ids = new HashSet<>(ledger.entriesBelow(RELEASED_TOPIC_PREFIX).keySet());
-    for (String name : ledger.entriesBelow(RestoredTopic.key("")).keySet()) {
-      RestoredTopic.find(ledger, name).flatMap(RestoredTopic::topicId).ifPresent(ids::add);
-    }
-    return ids;
   }
 
   /**

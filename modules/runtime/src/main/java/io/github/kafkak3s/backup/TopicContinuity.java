@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,37 @@ final class TopicContinuity {
     this.retention = retention;
   }
 
+  /**
+   * Takes a restored topic as the previous state, unless a backup has already done so. Call this
+   * before the other methods.
+   */
+  void addRestoredTopic(String name, RestoredTopic restored) {
+    PropertyTree known = before.child(name);
+    String id = restored.topicId().orElseThrow();
+    if (known.getString("restored").equals(id)) {
+      return;
+    }
+    known.toMap().keySet().stream().filter(key -> !key.startsWith("lost/")).forEach(known::remove);
+    known.put("restored", id);
+    known.put("id", id);
+    known.put("seen", restored.moment());
+    for (int number = 0; number < restored.origins().size(); number++) {
+      String key = Integer.toString(number);
+      long end = restored.endOffsets().get(number);
+      known.child("end").put(key, end);
+      known.child("origin").put(key, restored.origins().get(number));
+      known.child("online").put(key, restored.moment());
+      for (String point : known.child("lost").childNames()) {
+        PropertyTree lost = known.child("lost").child(point);
+        if (lost.has(key)
+            && end >= lost.getLong(key)
+            && !restored.moment().isAfter(Instant.parse(point).plus(RestorePlan.ROUND))) {
+          lost.remove(key);
+        }
+      }
+    }
+  }
+
   /** Counts a declared topic that has vanished as a gap. Call this before {@link #compare}. */
   void addVanishedTopic(String name) {
     PropertyTree known = before.child(name);
@@ -45,12 +77,13 @@ final class TopicContinuity {
   /**
    * Marks the affected topics in a new manifest, and returns warnings about them.
    *
-   * @param isRestored tests whether a restore has created the topic with the given id
+   * @param isRestored tests whether an earlier release has restored the topic with the given id
    */
   List<String> compare(Manifest manifest, Instant restorePoint, Predicate<String> isRestored) {
     // Remember deleted topics too, because they may be created again after this backup.
     for (String name : before.childNames()) {
-      if (isWithin(before.child(name).getString("seen"), retention, restorePoint)) {
+      if (isWithin(before.child(name).getString("seen"), retention, restorePoint)
+          || manifest.topic(name).isPresent()) {
         before.child(name).toMap().forEach(after.child(name)::put);
       }
     }
@@ -59,7 +92,7 @@ final class TopicContinuity {
       Manifest.Topic topic = manifest.topic(name).orElseThrow();
       PropertyTree known = after.child(name);
       if (known.has("id") && !known.getString("id").equals(topic.id())) {
-        replaceTopic(known, topic, restorePoint, isRestored.test(topic.id()));
+        replaceTopic(known, restorePoint, isRestored.test(topic.id()));
       }
       comparePartitions(known, topic, restorePoint);
       if (isWithin(known.getString("lastIntact"), retention, restorePoint)) {
@@ -78,31 +111,16 @@ final class TopicContinuity {
     return warnings;
   }
 
-  private static void replaceTopic(
-      PropertyTree known, Manifest.Topic topic, Instant now, boolean isRestored) {
+  private static void replaceTopic(PropertyTree known, Instant now, boolean isRestored) {
     PropertyTree ends = known.child("end");
     if (isRestored) {
       known.remove("lastIntact");
-      forgetRestoredLosses(known.child("lost"), topic);
     } else if (known.has("ends") && known.getLong("ends") > 0) {
       known.put("lastIntact", known.getString("seen"));
       known.put("noticed", now);
     }
     ends.childNames().forEach(ends::remove);
     known.remove("ends");
-  }
-
-  /** Updates the end offsets of lost records, which are keyed by restore point and partition. */
-  private static void forgetRestoredLosses(PropertyTree losses, Manifest.Topic topic) {
-    for (String point : losses.childNames()) {
-      PropertyTree lost = losses.child(point);
-      for (String partition : lost.childNames()) {
-        topic
-            .position(Integer.parseInt(partition))
-            .filter(position -> position.endOffset >= lost.getLong(partition))
-            .ifPresent(position -> lost.remove(partition));
-      }
-    }
   }
 
   private void comparePartitions(PropertyTree known, Manifest.Topic topic, Instant now) {
@@ -118,15 +136,27 @@ final class TopicContinuity {
         gaps.add(lastOnline.getString(key));
         continue;
       }
-      if (ends.has(key) && position.get().endOffset < ends.getLong(key)) {
+      if (ends.has(key)
+          && ends.getLong(key) > 0
+          && (position.get().endOffset < ends.getLong(key)
+              || wasRefilled(known.child("origin").getLong(key), topic, number))) {
         known.put("lastIntact", lastOnline.getString(key));
         known.put("noticed", now);
         known.child("lost").child(lastOnline.getString(key)).put(key, ends.getLong(key));
       }
+      known.child("origin").put(key, topic.origin(number));
       ends.put(key, position.get().endOffset);
       lastOnline.put(key, now);
     }
     known.put("ends", ends.childNames().stream().mapToLong(ends::getLong).sum());
+  }
+
+  private static boolean wasRefilled(long knownOrigin, Manifest.Topic topic, int number) {
+    // Replicas compact independently, so a record can reappear when the leader changes.
+    if (knownOrigin < 0 && topic.isCompacted()) {
+      return false;
+    }
+    return topic.origin(number) >= 0 && topic.origin(number) != knownOrigin;
   }
 
   /** Returns the last restore points of the partitions that are offline or have lost records. */

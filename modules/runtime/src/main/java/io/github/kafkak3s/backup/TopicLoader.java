@@ -273,8 +273,15 @@ final class TopicLoader {
     entries
         .keySet()
         .removeIf(topic -> pending.getOrDefault(topic, 0) < topic.partitions().size());
+    Map<TopicPartition, Long> origins = Requests.origins(
+        admin,
+        entries.keySet().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .collect(Collectors.toList()));
     retention.resume(entries.keySet());
-    entries.replaceAll((topic, entry) -> entry.asDone());
+    entries.replaceAll((topic, entry) -> entry
+        .asDone()
+        .withOrigins(topic.partitions().stream().map(origins::get).collect(Collectors.toList())));
     progress.save(entries);
     pending.keySet().removeAll(entries.keySet());
   }

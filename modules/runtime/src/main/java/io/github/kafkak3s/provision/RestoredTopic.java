@@ -22,6 +22,7 @@ public final class RestoredTopic {
   private final String sourceTopicId;
   private final Instant moment;
   private final List<Long> endOffsets;
+  private final List<Long> origins;
 
   private RestoredTopic(
       boolean isDone,
@@ -29,7 +30,9 @@ public final class RestoredTopic {
       String restoreId,
       String sourceTopicId,
       Instant moment,
-      List<Long> endOffsets) {
+      List<Long> endOffsets,
+      List<Long> origins) {
+    this.origins = List.copyOf(origins);
     this.isDone = isDone;
     this.topicId = topicId;
     this.restoreId = restoreId;
@@ -41,7 +44,8 @@ public final class RestoredTopic {
   /** Returns the entry of a topic that does not exist yet. */
   public static RestoredTopic planned(
       String restoreId, String sourceTopicId, Instant moment, List<Long> endOffsets) {
-    return new RestoredTopic(false, UNKNOWN_ID, restoreId, sourceTopicId, moment, endOffsets);
+    return new RestoredTopic(
+        false, UNKNOWN_ID, restoreId, sourceTopicId, moment, endOffsets, List.of());
   }
 
   /** Returns the entry for a topic name. It may describe an earlier topic with that name. */
@@ -56,32 +60,49 @@ public final class RestoredTopic {
 
   private static RestoredTopic parse(String value) {
     String[] fields = value.split(" ", -1);
-    List<Long> ends =
-        Stream.of(fields[5].split(",", -1)).map(Long::valueOf).collect(Collectors.toList());
     return new RestoredTopic(
-        fields[0].equals(DONE), fields[1], fields[2], fields[3], Instant.parse(fields[4]), ends);
+        fields[0].equals(DONE),
+        fields[1],
+        fields[2],
+        fields[3],
+        Instant.parse(fields[4]),
+        parseNumbers(fields[5]),
+        parseNumbers(fields[6]));
   }
 
   /** Returns the value to store in the ledger. */
   public String toLedgerValue() {
-    String ends = endOffsets.stream().map(String::valueOf).collect(Collectors.joining(","));
     return String.join(
-        " ", isDone ? DONE : LOADING, topicId, restoreId, sourceTopicId, moment.toString(), ends);
+        " ",
+        isDone ? DONE : LOADING,
+        topicId,
+        restoreId,
+        sourceTopicId,
+        moment.toString(),
+        join(endOffsets),
+        join(origins));
   }
 
   /** Returns a copy with the id that Kafka has given to the topic. */
   public RestoredTopic withTopicId(String id) {
-    return new RestoredTopic(isDone, id, restoreId, sourceTopicId, moment, endOffsets);
+    return new RestoredTopic(isDone, id, restoreId, sourceTopicId, moment, endOffsets, origins);
   }
 
   /** Returns a copy for a topic whose group offsets were reset to another restore point. */
   public RestoredTopic withMoment(Instant restorePoint) {
-    return new RestoredTopic(isDone, topicId, restoreId, sourceTopicId, restorePoint, endOffsets);
+    return new RestoredTopic(
+        isDone, topicId, restoreId, sourceTopicId, restorePoint, endOffsets, origins);
+  }
+
+  /** Returns a copy with the given {@link #origins}. */
+  public RestoredTopic withOrigins(List<Long> timestamps) {
+    return new RestoredTopic(
+        isDone, topicId, restoreId, sourceTopicId, moment, endOffsets, timestamps);
   }
 
   /** Returns a copy for a topic that is completely restored. */
   public RestoredTopic asDone() {
-    return new RestoredTopic(true, topicId, restoreId, sourceTopicId, moment, endOffsets);
+    return new RestoredTopic(true, topicId, restoreId, sourceTopicId, moment, endOffsets, origins);
   }
 
   /** Returns whether the topic has all its partitions, offsets and replicas. */
@@ -112,5 +133,21 @@ public final class RestoredTopic {
   /** Returns the end offsets of the restored records, by partition number. */
   public List<Long> endOffsets() {
     return endOffsets;
+  }
+
+  /** Returns each partition's timestamp at offset 0, or -1. Empty until the topic is loaded. */
+  public List<Long> origins() {
+    return origins;
+  }
+
+  private static List<Long> parseNumbers(String text) {
+    return Stream.of(text.split(",", -1))
+        .filter(each -> !each.isEmpty())
+        .map(Long::valueOf)
+        .collect(Collectors.toList());
+  }
+
+  private static String join(List<Long> numbers) {
+    return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 }

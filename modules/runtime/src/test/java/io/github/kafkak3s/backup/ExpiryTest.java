@@ -53,6 +53,13 @@ class ExpiryTest {
     assertEquals(all, expired(snapshots, "startOver=" + Snapshots.day(6)));
   }
 
+  @Test
+  void keepsPredecessorsBackupIfRestoredRecordsAreLostAgain() throws IOException {
+    assertEquals(List.of(), expired("""
+        20 a k/k,history=new,continues=h,gap=1970-01-06T00:00:00Z
+        6 removed k/k,history=h""", ""));
+  }
+
   private static List<String> expired(String snapshots, String setting) throws IOException {
     PropertyTree tree =
         PropertyTree.parse("cluster=k/k\nkeepHours=48\nbroker/a=true\nbroker/b=true\n" + setting);

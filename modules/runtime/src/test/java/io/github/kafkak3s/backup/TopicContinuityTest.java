@@ -2,8 +2,10 @@ package io.github.kafkak3s.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.provision.RestoredTopic;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ class TopicContinuityTest {
   private PropertyTree state = new PropertyTree();
   private Manifest manifest;
   private Set<String> gaps;
+  private long origin;
 
   @Test
   void warnsForOneDayAboutNewTopicIdAndMarksManifestsUntilTheOldBackupsExpire() {
@@ -61,7 +64,8 @@ class TopicContinuityTest {
     backUp(50, "first", 900, 900);
     backUp(100, "first", 900, 900);
     assertEquals(GAP, gaps);
-    backUp(101, "restored", 100, 100);
+    restore(100L, 100L);
+    backUp(101, "loaded", 100, 100);
     assertEquals(Set.of(), gaps);
   }
 
@@ -88,11 +92,31 @@ class TopicContinuityTest {
     }
   }
 
+  @Test
+  void detectsPartitionThatWasRefilledBeforeTheFirstBackupAfterRestore() {
+    restore(100L);
+    origin = 5;
+    assertEquals(WARNING, backUp(2, "loaded", 500));
+    restore(100L);
+    backUp(3, "loaded", 600);
+    assertEquals(GAP, gaps);
+  }
+
+  private void restore(Long... ends) {
+    new TopicContinuity(state, Duration.ZERO)
+        .addRestoredTopic(
+            "orders",
+            RestoredTopic.planned("r", "first", hour(1), List.of(ends))
+                .withTopicId("loaded")
+                .withOrigins(Collections.nCopies(ends.length, 0L)));
+  }
+
   private List<String> backUp(int hour, String id, long... ends) {
     manifest = new Manifest();
     Manifest.Topic topic = manifest.addTopic("orders", id, ends.length, 1, Map.of());
     for (int number = 0; number < ends.length; number++) {
       if (ends[number] != OFFLINE) {
+        topic.setOrigin(number, origin);
         topic.addPosition(number, new Manifest.Position(0, ends[number], Map.of()));
       }
     }
