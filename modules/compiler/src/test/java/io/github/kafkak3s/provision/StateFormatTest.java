@@ -60,7 +60,7 @@ class StateFormatTest {
       assertEquals(lines.size(), items.size(), kind.token());
       for (int i = 0; i < lines.size(); i++) {
         StateLine line = lines.get(i);
-        if (kind == Kind.DEFAULT || kind == Kind.FEATURE) {
+        if (kind == Kind.DEFAULT || kind == Kind.FEATURE || kind == Kind.INHERITED) {
           assertEquals(
               line.settings().get(line.name()),
               inCluster.mergedOptionsOfKind(kind.token()).get(line.name()));
