@@ -93,6 +93,9 @@ final class MoveSchedule {
     } else if (hasRun && progress == Progress.BUSY) {
       changes.report(
           Subject.REPLICAS, Code.MOVING_REPLICAS, "Replicas are moving, or waiting to move.");
+      mover
+          .slowMoveWarning()
+          .ifPresent(warning -> changes.report(Subject.REPLICAS, Code.SLOW_MOVE, warning));
     }
   }
 }

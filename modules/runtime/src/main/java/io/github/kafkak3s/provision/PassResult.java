@@ -26,7 +26,7 @@ final class PassResult {
   /** Returns the unapplied items except replica moves, which take hours without being a problem. */
   List<Unapplied> problems() {
     return unapplied.stream()
-        .filter(item -> item.code() != Code.MOVING_REPLICAS)
+        .filter(item -> item.code() != Code.MOVING_REPLICAS && item.code() != Code.SLOW_MOVE)
         .collect(Collectors.toList());
   }
 

@@ -9,11 +9,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -52,6 +54,9 @@ final class Passwords {
   private final Map<String, Map.Entry<ScramCredentialInfo, String>> verified =
       new LinkedHashMap<>();
 
+  /** The users whose verified password this pass verifies again. */
+  private final Set<String> due = new HashSet<>();
+
   /**
    * Creates an instance that has verified no password yet.
    *
@@ -71,13 +76,15 @@ final class Passwords {
       List<Item> users,
       Map<String, UserScramCredentialsDescription> credentials)
       throws InterruptedException {
-    List.copyOf(verified.keySet()).stream().limit(REVERIFIED_PER_PASS).forEach(verified::remove);
+    due.clear();
+    verified.keySet().stream().limit(REVERIFIED_PER_PASS).forEach(due::add);
     Map<String, String> different = new TreeMap<>();
     boolean isReachable = true;
     for (Item user : users) {
       String name = user.name();
       Optional<String> password = declaredPassword(name, changes);
       if (password.isEmpty()) {
+        verified.remove(name);
         continue;
       }
       Optional<ScramCredentialInfo> credential = Stream.ofNullable(credentials.get(name))
@@ -131,12 +138,16 @@ final class Passwords {
 
   private boolean verify(String name, ScramCredentialInfo credential, String password)
       throws ExecutionException, InterruptedException {
-    if (Map.entry(credential, password).equals(verified.get(name))) {
+    boolean wasVerified = Map.entry(credential, password).equals(verified.get(name));
+    if (wasVerified && !due.contains(name)) {
       return true;
     }
+    boolean isAccepted = canAuthenticate(name, password, userServers);
     verified.remove(name);
-    if (!canAuthenticate(name, password, userServers)) {
-      return false;
+    if (!isAccepted) {
+      // A broker that is starting or lagging can reject a correct password. If nothing else has
+      // changed, the password is therefore set only if the next pass is rejected too.
+      return wasVerified;
     }
     verified.put(name, Map.entry(credential, password));
     return true;

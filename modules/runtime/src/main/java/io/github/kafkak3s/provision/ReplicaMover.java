@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -82,6 +83,10 @@ final class ReplicaMover {
   /** Returns whether the mover has temporarily lowered a topic's {@code min.insync.replicas}. */
   boolean hasCapped(String topic) {
     return minIsrCaps.hasCapped(topic);
+  }
+
+  Optional<String> slowMoveWarning() {
+    return slowMoves.warning();
   }
 
   boolean isCopying(String topic) {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -30,9 +31,18 @@ final class SlowMoves {
     long intervals = (nowNanos - sinceNanos) / INTERVAL.toNanos();
     if (intervals > reportedIntervals) {
       reportedIntervals = intervals;
-      log.printLine("still copying " + Obstacle.namesOf(running) + " after "
-          + intervals * INTERVAL.toMinutes() + " minutes. A copy ends only if rebalance.throttle"
-          + " exceeds the write rate and the receiving broker can reach the leader.");
+      warning().ifPresent(log::printLine);
     }
+  }
+
+  /** Returns the latest warning, unless a move has completed since. */
+  Optional<String> warning() {
+    if (reportedIntervals == 0) {
+      return Optional.empty();
+    }
+    return Optional.of("still copying " + Obstacle.namesOf(running) + " after "
+        + reportedIntervals * INTERVAL.toMinutes()
+        + " minutes. A copy ends only if rebalance.throttle"
+        + " exceeds the write rate and the receiving broker can reach the leader.");
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.provision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -22,6 +23,16 @@ class SlowMovesTest {
         output.lines().stream()
             .map(line -> line.substring(0, line.indexOf('.')))
             .toList());
+  }
+
+  @Test
+  void keepsWarningUntilMoveCompletes() {
+    copyingAt(0, 0, 1);
+    copyingAt(6, 0, 1);
+    assertEquals(Optional.of(output.lines().get(0)), moves.warning());
+
+    copyingAt(7, 1);
+    assertEquals(Optional.empty(), moves.warning());
   }
 
   @Test

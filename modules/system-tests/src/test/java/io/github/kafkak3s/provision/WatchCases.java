@@ -13,6 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -143,6 +144,15 @@ final class WatchCases {
     awaitItems();
     assertEquals(NOT_AUTHENTICATED, produce("drifting", "by hand"));
 
+    // With the provisioner's own iteration count, only authenticating reveals the change.
+    long resets = countPasswordResets();
+    admin
+        .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+            "drifting", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4097), "disguised")))
+        .all()
+        .get();
+    awaitUntil("the password is reset", () -> countPasswordResets() > resets);
+
     admin.deleteAcls(List.of(declared.get(0).toFilter())).all().get();
     admin
         .alterUserScramCredentials(
@@ -153,6 +163,12 @@ final class WatchCases {
     awaitUntil("the ACL is back", () -> aclsOf("drifting").equals(declared));
     awaitItems();
     assertEquals(UserClient.SUCCESS, produce("drifting", "declared"));
+  }
+
+  private long countPasswordResets() throws IOException {
+    return run.lines().stream()
+        .filter("set the password of user drifting"::equals)
+        .count();
   }
 
   private void awaitsRecovery() throws Exception {
@@ -285,6 +301,12 @@ final class WatchCases {
         .orElseThrow();
   }
 
+  private List<ProvisionerReport.Item> itemsAsStatusReadsThem() throws IOException {
+    return ProvisionerReport.parse(Files.readString(pod.resolve("report.json")))
+        .orElseThrow()
+        .items();
+  }
+
   private List<String> names(String field) throws IOException {
     return report().scalarsAt(field).stream().map(YamlScalar::text).toList();
   }
@@ -301,8 +323,8 @@ final class WatchCases {
     int attempts = 0;
     do {
       awaitPasses(5);
-      items = report().itemsAt("items").stream()
-          .map(item -> item.textAt("name") + " " + item.textAt("code"))
+      items = itemsAsStatusReadsThem().stream()
+          .map(item -> item.name() + " " + item.reason())
           .collect(Collectors.toSet());
     } while (!items.equals(Set.of(expected)) && ++attempts < 30);
     assertEquals(Set.of(expected), items, run.lines().toString());
