@@ -2117,7 +2117,7 @@ changes:
   Pod/kafka-provision-7d4f9c-x2x4k: {status: {conditions: [{type: Initialized, status: "True"}], containerStatuses: [{name: mover, ready: false, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, message: "Everything is applied, except:\nOnly a cordoned broker could take a replica of t-0. Remove its cordoned.log.dirs setting, or add a broker."}}}]}}
 ---
 state: drain whose batch takes long
-bundle: broker-draining
+bundle: broker-draining-one-pass
 at: [kafka-provision-7d4f9c-x2x4k]
 partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,100\tIsr: 0,1,100\tAdding Replicas: 2\tRemoving Replicas: 100\n"
 log: still copying t-0 after 5 minutes. A copy ends only if rebalance.throttle exceeds the write rate and the receiving broker can reach the leader.

@@ -46,6 +46,7 @@ public record ProvisionerReport(Instant time, List<Item> items) {
     LOST_CLUSTER,
     AWAITING_RESTORE,
     MOVING_REPLICAS,
+    SLOW_MOVE,
     MOVE_BLOCKED,
     KEEPS_LESS,
     TOPIC_REAPPEARED,
@@ -73,7 +74,9 @@ public record ProvisionerReport(Instant time, List<Item> items) {
     }
 
     public boolean isMove() {
-      return code() == Code.MOVING_REPLICAS || code() == Code.MOVE_BLOCKED;
+      return code() == Code.MOVING_REPLICAS
+          || code() == Code.SLOW_MOVE
+          || code() == Code.MOVE_BLOCKED;
     }
   }
 

@@ -61,6 +61,14 @@ public record MoveProblems(
         && partition.leaderCandidates().stream().allMatch(context.committed()::isNodeRemoved);
   }
 
+  private Optional<String> findLoggedSlowBatch() {
+    return context
+        .provisionerPods()
+        .flatMap(pod -> context.log(pod).lastLine().stream())
+        .filter(ReleasedMessage.SLOW_BATCH::appearsIn)
+        .findFirst();
+  }
+
   /** Reports the progress of pending partition moves, or reports that the moves have stalled. */
   public Optional<Problem> diagnoseMoveProgress() {
     Optional<String> blocked = findReportedMove(ProvisionerReport.Code.MOVE_BLOCKED);
@@ -72,11 +80,9 @@ public record MoveProblems(
       return Optional.of(
           MoveMessages.failingMover(moves.describeProgress()).withEvidence(failure.get()));
     }
-    Optional<String> slowBatch = context
-        .provisionerPods()
-        .flatMap(pod -> context.log(pod).lastLine().stream())
-        .filter(ReleasedMessage.SLOW_BATCH::appearsIn)
-        .findFirst();
+    Optional<String> slowBatch = provisioning.isContinuous()
+        ? findReportedMove(ProvisionerReport.Code.SLOW_MOVE)
+        : findLoggedSlowBatch();
     if (slowBatch.isPresent()) {
       String receivers =
           NameLists.joinNames(context.committed().podNamesOf(moves.receivingBrokers().stream()));
