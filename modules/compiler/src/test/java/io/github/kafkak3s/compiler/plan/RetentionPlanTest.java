@@ -1,0 +1,92 @@
+package io.github.kafkak3s.compiler.plan;
+
+import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.plan.Change.Section;
+import io.github.kafkak3s.compiler.transition.GeneratedCommit;
+import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the planned deletions after reverts, merges and several runs of {@code generate}. */
+class RetentionPlanTest {
+  @ParameterizedTest
+  @CsvSource({
+    "retention.ms: 365d, retention.ms: 7d, 365 days -> 7 days",
+    "retention.bytes: 2GiB, retention.bytes: 1GiB, 2 GiB -> 1 GiB",
+    "cleanup.policy: compact, cleanup.policy: delete, unlimited -> 7 days"
+  })
+  void listsReductionOfNewlyDeclaredTopic(String higher, String lower, String loss) {
+    GeneratedCommit base = first("topics: {other: {}}");
+    String plan = deletions(base, base.next(ledger(higher)).next(ledger(lower)));
+    assertTrue(plan.contains(loss + ", if the topic already exists"), plan);
+    assertEquals("", deletions(base, base.next(ledger(lower))));
+  }
+
+  @Test
+  void doesNotReportRevertedDefaultAsHeld() {
+    GeneratedCommit base = first(ledger("retention.ms: 7d"));
+    GeneratedCommit raised =
+        base.next("config: {log.retention.bytes: -1}", ledger("retention.ms: 30d"));
+    String plan = deletions(raised, base);
+    assertTrue(plan.contains("holds the change of the retention time"), plan);
+    assertFalse(plan.contains("holds the change of the size"), plan);
+    String findings = base.checkAgainst(raised).toString();
+    assertTrue(
+        findings.contains("only the current retention time, so Kafka still deletes"), findings);
+  }
+
+  @Test
+  void listsRevertToProvisionerThatHoldsNothing() {
+    GeneratedCommit current = first(ledger(""));
+    GeneratedCommit older = edit(current, text -> text.replaceAll("(?m)^ {4}inherited .*\n", ""));
+    assertTrue(deletions(current, older).contains("returns to an older version"));
+    assertEquals("", deletions(older, current));
+    assertEquals("", deletions(current, current.next("topics: {}")));
+  }
+
+  @Test
+  void mergeDoesNotRepeatReductionOfOneSide() {
+    String lower = ledger("retention.ms: 5000");
+    GeneratedCommit main = first(ledger("retention.ms: 9000")).next(lower);
+    GeneratedCommit conflict = edit(
+        main,
+        text -> text.replaceAll(
+            " {4}replaces ledger .*\n {4}topic ledger .*\n",
+            "<<<<<<< HEAD\n    topic ledger retention.ms=9000\n=======\n$0>>>>>>> main\n"));
+    GeneratedCommit merged = conflict.next(lower);
+    assertEquals(main.stateLines(), merged.stateLines());
+    assertEquals(
+        "~ topic ledger  retention time 9 seconds -> 5 seconds", deletions(conflict, merged));
+  }
+
+  private static String ledger(String config) {
+    return "topics: {ledger: {config: {" + config + "}}}";
+  }
+
+  private static GeneratedCommit edit(GeneratedCommit commit, UnaryOperator<String> edit) {
+    TreeMap<String, String> files = new TreeMap<>(commit.bundle().files());
+    files.replaceAll((name, text) -> edit.apply(text));
+    return new GeneratedCommit(new Bundle("kafka", files));
+  }
+
+  private static String deletions(GeneratedCommit before, GeneratedCommit after) {
+    Planner planner = new Planner();
+    Transitions.compareBundles(
+        before.asCommitted(), List.of(after.bundle()), Set.of(), new Findings(), planner);
+    List<Change> changes = planner.changesByDirectory().get("kafka").stream()
+        .filter(change -> change.section() == Section.DELETES_RECORDS)
+        .toList();
+    return String.join("\n", ChangeTable.format(changes));
+  }
+}
