@@ -34,7 +34,8 @@ public record CommittedRetention(
       return List.of();
     }
     List<RetentionRequest> all = new ArrayList<>(requests.getOrDefault(topic.name(), Set.of()));
-    for (Map<String, String> config : configs.getOrDefault(topic.name(), List.of())) {
+    List<Map<String, String>> sides = configs.getOrDefault(topic.name(), List.of());
+    for (Map<String, String> config : sides) {
       if (config.equals(topic.config())) {
         continue;
       }
@@ -47,7 +48,11 @@ public record CommittedRetention(
         // may lower the default before the removal is deployed.
         boolean removesOverride =
             config.containsKey(limit.property()) && !topic.config().containsKey(limit.property());
-        if (after < before || removesOverride) {
+        // In a merge conflict, the side that made the change has brought its own request. A second
+        // request would repeat a reduction that may already be deployed.
+        boolean isRequested = sides.contains(topic.config())
+            && all.stream().anyMatch(earlier -> earlier.covers(limit, before));
+        if ((after < before || removesOverride) && !isRequested) {
           RetentionRequest request = new RetentionRequest(
               limit,
               before,

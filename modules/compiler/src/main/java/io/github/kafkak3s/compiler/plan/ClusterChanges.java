@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.compiler.transition.TopicDifference;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -46,7 +48,26 @@ record ClusterChanges(IndexedBundle before, IndexedBundle after, Set<String> acc
     if (before.desiredState().isPaused() != after.desiredState().isPaused()) {
       changes.add(after.desiredState().isPaused() ? pause() : resume());
     }
+    retentionGuardChange().ifPresent(changes::add);
     return changes;
+  }
+
+  /**
+   * Reports a switch between a provisioner that holds unrequested reductions and an older version.
+   */
+  private Optional<Change> retentionGuardChange() {
+    boolean isGuarded = TopicDifference.guardsRetention(after);
+    if (isGuarded == TopicDifference.guardsRetention(before)
+        || before.desiredState().lines(Kind.TOPIC).isEmpty()
+        || after.desiredState().lines(Kind.TOPIC).isEmpty()) {
+      return Optional.empty();
+    }
+    String effect = isGuarded
+        ? "is upgraded, and from now on lowers a topic's retention only on request"
+        : "returns to an older version, which applies every lower retention, including held ones";
+    Section section = isGuarded ? Section.CLUSTER : Section.DELETES_RECORDS;
+    return Optional.of(Change.unnamed(
+        section, Action.CHANGE, Subject.PROVISIONER, List.of(Detail.of("version", effect))));
   }
 
   private static Map<String, String> settingsOf(IndexedBundle bundle) {

@@ -29,10 +29,15 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     List<Change> changes = new ArrayList<>();
     for (TopicDifference topic : TopicDifference.between(before, after)) {
       List<Detail> details = new ArrayList<>(detailsOf(topic, permissions));
+      for (TopicRetention.Change loss : topic.lossesIfAdopted()) {
+        details.add(Detail.of("adopted", describe(loss) + ", if the topic already exists"));
+      }
       if (after.desiredState().isPaused() && needsProvisioner(topic)) {
         details.add(ClusterChanges.WAITS_WHILE_PAUSED);
       }
-      boolean deletesRecords = topic.kind() == DifferenceKind.DELETED || topic.keepsLess();
+      boolean deletesRecords = topic.kind() == DifferenceKind.DELETED
+          || topic.keepsLess()
+          || !topic.lossesIfAdopted().isEmpty();
       Section section = deletesRecords ? Section.DELETES_RECORDS : Section.TOPICS;
       changes.add(
           Change.named(section, Action.of(topic.kind()), Subject.TOPIC, topic.name(), details));
@@ -105,8 +110,11 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     topic
         .changedReplicas()
         .ifPresent(count -> details.add(changedCount(REPLICATION_FACTOR, was.replicas(), count)));
-    if (topic.isHeld()) {
-      details.add(Detail.of("held", "the provisioner holds this reduction until you confirm it"));
+    for (TopicRetention.Change loss : topic.heldLosses()) {
+      details.add(Detail.of(
+          "held",
+          "the provisioner holds the change of the %s until you confirm it"
+              .formatted(loss.limit().label())));
     }
     if (details.isEmpty()) {
       details.add(Detail.of("state", "declared differently, but keeps its current values"));

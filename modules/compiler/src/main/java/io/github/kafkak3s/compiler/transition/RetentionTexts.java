@@ -49,6 +49,10 @@ final class RetentionTexts {
         && Long.parseLong(value) % DAY_MILLIS == 0) {
       return Long.parseLong(value) / DAY_MILLIS + "d";
     }
+    if (property.endsWith(".bytes") && value.matches("[1-9][0-9]{0,17}")) {
+      String size = RetentionLimit.SIZE.describe(Long.parseLong(value));
+      return size.endsWith("iB") ? size.replace(" ", "") : value;
+    }
     return value.isEmpty() || value.contains(",") ? "[" + value + "]" : value;
   }
 }

@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention.Change;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,15 +21,15 @@ import java.util.function.ToIntFunction;
  *
  * @param before empty if the topic was absent or undeclared
  * @param after empty if the topic is now absent or undeclared
- * @param isHeld whether the provisioner will hold a loss, because no new request covers it, as
- *     after a plain revert
+ * @param heldLosses the losses that the provisioner will hold, because no new request covers them,
+ *     as after a plain revert
  */
 public record TopicDifference(
     String name,
     DifferenceKind kind,
     Optional<DeclaredTopic> before,
     Optional<DeclaredTopic> after,
-    boolean isHeld) {
+    List<Change> heldLosses) {
   /** Returns the differences, sorted by name. Either bundle may be empty. */
   public static List<TopicDifference> between(IndexedBundle before, IndexedBundle after) {
     Map<String, DeclaredTopic> former = DeclaredTopic.byName(before);
@@ -46,14 +47,14 @@ public record TopicDifference(
                 kind,
                 Optional.ofNullable(was),
                 Optional.ofNullable(now),
-                isInBoth && isGuarded && lacksRequest(was, now)));
+                isInBoth && isGuarded ? unrequestedLosses(was, now) : List.of()));
           }
         });
     return differences;
   }
 
   /** Returns whether a bundle's provisioner holds unrequested losses. Released versions do not. */
-  static boolean guardsRetention(IndexedBundle bundle) {
+  public static boolean guardsRetention(IndexedBundle bundle) {
     return !bundle.desiredState().lines(StateLine.Kind.INHERITED).isEmpty();
   }
 
@@ -62,13 +63,14 @@ public record TopicDifference(
         || !retentionChanges(was, now).isEmpty();
   }
 
-  private static boolean lacksRequest(DeclaredTopic was, DeclaredTopic now) {
+  private static List<Change> unrequestedLosses(DeclaredTopic was, DeclaredTopic now) {
     SortedSet<String> changed = changedConfigs(was, now);
     return was.retention().lossesTo(now.retention()).stream()
         .filter(loss -> loss.limit().properties().stream().anyMatch(changed::contains))
-        .anyMatch(loss -> now.requests().stream()
+        .filter(loss -> now.requests().stream()
             .noneMatch(request ->
-                request.covers(loss.limit(), loss.before()) && !was.requests().contains(request)));
+                request.covers(loss.limit(), loss.before()) && !was.requests().contains(request)))
+        .toList();
   }
 
   /** Returns the new partition count, if it is declared and differs. */
@@ -137,6 +139,30 @@ public record TopicDifference(
   /** Returns the retention changes that delete records. */
   public List<Change> losses() {
     return retentionChanges().stream().filter(Change::keepsLess).toList();
+  }
+
+  /** Returns whether the topic has losses, and the provisioner will hold all of them. */
+  public boolean isHeld() {
+    return !heldLosses.isEmpty() && heldLosses.containsAll(losses());
+  }
+
+  /**
+   * Returns the reductions that come with a newly declared topic, because it was generated with
+   * higher limits first. They delete records if the topic already exists in Kafka.
+   */
+  public List<Change> lossesIfAdopted() {
+    if (kind != DifferenceKind.ADDED) {
+      return List.of();
+    }
+    DeclaredTopic topic = after.orElseThrow();
+    Map<RetentionLimit, Long> replaced = new EnumMap<>(RetentionLimit.class);
+    for (RetentionRequest request : topic.requests()) {
+      replaced.merge(request.limit(), request.replacedAmount(), Math::max);
+    }
+    return replaced.keySet().stream()
+        .map(limit -> new Change(limit, replaced.get(limit), topic.retention().amount(limit)))
+        .filter(Change::keepsLess)
+        .toList();
   }
 
   public boolean keepsLess() {

@@ -74,9 +74,7 @@ final class TopicRetentionTransitions {
     if (!preventsLoss(newDefaults.with(was.config()), topic)) {
       return Optional.empty();
     }
-    String consequence = topic.isHeld()
-        ? ". The provisioner will keep the current settings, because these manifests were not generated from the deployed ones"
-        : ". Kafka deletes the excess records within minutes of the deployment";
+    String consequence = ". " + describeConsequence(topic);
     String keep = "to keep the records, set %s in the topic's config"
         .formatted(quoteSettings(was.retention().valuesThatPreventLossesTo(now.retention())));
     Map<String, String> removed = new TreeMap<>(was.config());
@@ -99,6 +97,18 @@ final class TopicRetentionTransitions {
                 Texts.joinWithAnd(List.copyOf(removed.keySet())),
                 consequence),
         "%s. To delete them, set %s".formatted(keep, quoteSettings(inherited))));
+  }
+
+  private static String describeConsequence(TopicDifference topic) {
+    if (topic.isHeld()) {
+      return "The provisioner will keep the current settings, because these manifests were not generated from the deployed ones";
+    }
+    if (topic.heldLosses().isEmpty()) {
+      return "Kafka deletes the excess records within minutes of the deployment";
+    }
+    return "The provisioner will keep only the current %s, so Kafka still deletes records"
+        .formatted(Texts.joinWithAnd(
+            topic.heldLosses().stream().map(loss -> loss.limit().label()).toList()));
   }
 
   /** Returns whether another retention would keep some of the records that a topic loses. */

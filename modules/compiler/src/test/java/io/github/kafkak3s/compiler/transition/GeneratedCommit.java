@@ -44,7 +44,7 @@ public record GeneratedCommit(Bundle bundle) {
         .toList();
   }
 
-  private CommittedBundles asCommitted() {
+  public CommittedBundles asCommitted() {
     Map<String, Optional<String>> files = new HashMap<>();
     bundle
         .files()
