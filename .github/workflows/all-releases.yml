@@ -42,3 +42,26 @@ jobs:
       - env:
           RELEASE: ${{ matrix.release }}
         run: .ci/all-releases "-Dkafka-k3s.releases=$RELEASE"
+
+  sequences:
+    name: Random sequences
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: tools/testing/backup-programs >>"$GITHUB_PATH"
+      - run: >-
+          mvn -B -ntp -Pslow test -pl modules/system-tests -am -Dtest=RandomSequencesTest -Dkafka-k3s.sequences=200
+          "-Dkafka-k3s.sequences.seed=$((GITHUB_RUN_NUMBER * 200))" -Dkafka-k3s.sequences.shrink=true
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: sequences
+          path: modules/system-tests/target/sequences

@@ -1,0 +1,41 @@
+package io.github.kafkak3s.sequences;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+
+/** A broken invariant. */
+final class Violation extends Exception {
+  private static final long serialVersionUID = 1;
+
+  enum Kind {
+    RECORDS_DELETED,
+    LAST_BACKUP_PRUNED,
+    FALSE_SUCCESS,
+    ACCESS_NOT_REVOKED,
+    NO_CONVERGENCE,
+    TIMEOUT
+  }
+
+  private final Kind kind;
+
+  Violation(Kind kind, String message) {
+    super(kind + ": " + message);
+    this.kind = kind;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  /** Polls until the condition holds, and throws a violation if it never does. */
+  static void await(String description, Callable<Boolean> condition) throws Exception {
+    Instant deadline = Instant.now().plus(Duration.ofMinutes(4));
+    while (!condition.call()) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new Violation(Kind.TIMEOUT, "still waiting for " + description);
+      }
+      Thread.sleep(100);
+    }
+  }
+}
