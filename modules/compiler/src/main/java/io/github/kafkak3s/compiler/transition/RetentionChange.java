@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_LOWERED;
+import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_SETTING_REMOVED;
 
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -55,18 +56,29 @@ record RetentionChange(
         .map(BrokerRetention::ofBroker)
         .allMatch(now::equals);
     String pool = "the node pool of " + broker.podName();
+    Map<String, String> implicit = findImplicitLowerValues(broker, was, now);
+    String confirm = implicit.isEmpty() ? "" : ". To delete them, set " + RetentionTexts.quoteSettings(implicit);
     breaking.reportChange(
-        RETENTION_LOWERED,
+        implicit.isEmpty() ? RETENTION_LOWERED : RETENTION_SETTING_REMOVED,
         location,
         "in the defaults of %s, %s. Once the brokers run with these defaults, they delete the excess records of every topic that inherits them%s"
             .formatted(
                 isClusterWide ? "the brokers" : pool,
                 RetentionTexts.describeLosses(was.lossesTo(now)),
                 listAffectedTopics(was, now)),
-        "to keep these records, set %s in %s. To protect only some topics, first deploy a commit that sets their own config"
+        "to keep these records, set %s in %s%s. To protect only some topics, first deploy a commit that sets their own config"
             .formatted(
                 RetentionTexts.quoteSettings(settings),
-                isClusterWide ? "spec.config" : "the config of " + pool));
+                isClusterWide ? "spec.config" : "the config of " + pool, confirm));
+  }
+
+  /** Returns Kafka's built-in defaults that delete records because the broker has no setting. */
+  private static Map<String, String> findImplicitLowerValues(KafkaNode broker, TopicRetention was, TopicRetention now) {
+    Map<String, String> lowered = new TreeMap<>(now.values());
+    lowered.keySet().retainAll(was.valuesThatPreventLossesTo(now).keySet());
+    Map<String, String> settings = toBrokerSettings(lowered, broker);
+    settings.keySet().removeIf(property -> isSet(broker, property));
+    return settings;
   }
 
   private String listAffectedTopics(TopicRetention was, TopicRetention now) {

@@ -72,7 +72,7 @@ class CommitSequenceTest {
     TreeMap<String, String> unguarded = new TreeMap<>(onCluster.bundle().files());
     unguarded.replaceAll((name, text) -> text.replaceAll("(?m)^ {4}(inherited|replaces) .*\n", ""));
     assertRules(onTopic, new GeneratedCommit(new Bundle("kafka", unguarded)), "KK9523");
-    assertRules(onCluster, onTopic, "KK9517", "KK9523");
+    assertRules(onCluster, onTopic, "KK9522", "KK9523");
   }
 
   @Test
