@@ -9,13 +9,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -54,9 +52,6 @@ final class Passwords {
   private final Map<String, Map.Entry<ScramCredentialInfo, String>> verified =
       new LinkedHashMap<>();
 
-  /** The users whose verified password this pass verifies again. */
-  private final Set<String> due = new HashSet<>();
-
   /**
    * Creates an instance that has verified no password yet.
    *
@@ -76,15 +71,13 @@ final class Passwords {
       List<Item> users,
       Map<String, UserScramCredentialsDescription> credentials)
       throws InterruptedException {
-    due.clear();
-    verified.keySet().stream().limit(REVERIFIED_PER_PASS).forEach(due::add);
+    List.copyOf(verified.keySet()).stream().limit(REVERIFIED_PER_PASS).forEach(verified::remove);
     Map<String, String> different = new TreeMap<>();
     boolean isReachable = true;
     for (Item user : users) {
       String name = user.name();
       Optional<String> password = declaredPassword(name, changes);
       if (password.isEmpty()) {
-        verified.remove(name);
         continue;
       }
       Optional<ScramCredentialInfo> credential = Stream.ofNullable(credentials.get(name))
@@ -138,16 +131,12 @@ final class Passwords {
 
   private boolean verify(String name, ScramCredentialInfo credential, String password)
       throws ExecutionException, InterruptedException {
-    boolean wasVerified = Map.entry(credential, password).equals(verified.get(name));
-    if (wasVerified && !due.contains(name)) {
+    if (Map.entry(credential, password).equals(verified.get(name))) {
       return true;
     }
-    boolean isAccepted = canAuthenticate(name, password, userServers);
     verified.remove(name);
-    if (!isAccepted) {
-      // A broker that is starting or lagging can reject a correct password. If nothing else has
-      // changed, the password is therefore set only if the next pass is rejected too.
-      return wasVerified;
+    if (!canAuthenticate(name, password, userServers)) {
+      return false;
     }
     verified.put(name, Map.entry(credential, password));
     return true;
