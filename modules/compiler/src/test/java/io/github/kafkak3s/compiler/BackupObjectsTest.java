@@ -96,7 +96,12 @@ class BackupObjectsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {S3 + ", secret: storge", S3 + ", image: 'restic/restic:0.18.11'", "repository: 'nfs:nas:/typo'"})
+  @ValueSource(
+      strings = {
+        S3 + ", secret: storge",
+        S3 + ", image: 'restic/restic:0.18.11'",
+        "repository: 'nfs:nas:/typo'"
+      })
   void commitThatFixesTheRecoveryPodReplacesItsCronJob(String mistake) {
     assertNotEquals(recoverCronJobName(S3), recoverCronJobName(mistake));
   }
@@ -117,7 +122,8 @@ class BackupObjectsTest {
   @ValueSource(strings = {"kafka-check-job", "kafka-restore-job"})
   void fluxMayReplaceJobThatAnOverlayChanges(String name) {
     YamlNode job = object(compile(S3, RESTORE.formatted("")), name);
-    assertEquals("enabled", job.textAt("metadata", "annotations", "kustomize.toolkit.fluxcd.io/force"));
+    assertEquals(
+        "enabled", job.textAt("metadata", "annotations", "kustomize.toolkit.fluxcd.io/force"));
   }
 
   @Test
@@ -265,7 +271,8 @@ class BackupObjectsTest {
   }
 
   private String recoverCronJobName(String backup) {
-    return object(compile(backup + ", whenLost: restore"), clusterName + "-recover-cronjob").textAt("metadata", "name");
+    return object(compile(backup + ", whenLost: restore"), clusterName + "-recover-cronjob")
+        .textAt("metadata", "name");
   }
 
   private String checkJobName(String backup) {
@@ -279,7 +286,8 @@ class BackupObjectsTest {
   }
 
   private Optional<Compilation> compile(Findings findings, String backup, String... fields) {
-    String text = """
+    String text =
+        """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: %s, namespace: kafka}
@@ -311,6 +319,7 @@ class BackupObjectsTest {
   }
 
   private static String text(Compilation bundle, String name) {
-    return GoldenBundles.outputFiles(bundle).get(bundle.bundles().get(0).directory() + "/" + name + ".yaml");
+    return GoldenBundles.outputFiles(bundle)
+        .get(bundle.bundles().get(0).directory() + "/" + name + ".yaml");
   }
 }

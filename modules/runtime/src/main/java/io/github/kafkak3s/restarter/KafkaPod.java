@@ -73,7 +73,8 @@ final class KafkaPod {
     }
     JsonNode started = pod.at("/status/startTime");
     return started.isTextual()
-        && readinessChangeTime().isAfter(Instant.parse(started.asText()).plus(FIRST_STATUS_TOLERANCE));
+        && readinessChangeTime()
+            .isAfter(Instant.parse(started.asText()).plus(FIRST_STATUS_TOLERANCE));
   }
 
   /** Returns whether Kafka has passed its startup probe, which connects to a listener. */

@@ -13,8 +13,9 @@ import java.util.function.Predicate;
  * The next step of an unfinished update: evict one pod, delete pods, or wait. A ready pod is only
  * ever evicted, so that the PodDisruptionBudget has the last word.
  *
- * <p>A restarted container keeps its pod's revision, but a deleted pod cannot get it back. Pods that
- * have been ready are therefore replaced one at a time, and not while the new revision is failing.
+ * <p>A restarted container keeps its pod's revision, but a deleted pod cannot get it back. Pods
+ * that have been ready are therefore replaced one at a time, and not while the new revision is
+ * failing.
  */
 final class UpdateStep {
   /**
@@ -75,7 +76,9 @@ final class UpdateStep {
     if (!neverReady.isEmpty()) {
       return neverReady;
     }
-    return pods.stream().anyMatch(UpdateStep::mayHaveFailingRevision) ? List.of() : longestUnready(stopped);
+    return pods.stream().anyMatch(UpdateStep::mayHaveFailingRevision)
+        ? List.of()
+        : longestUnready(stopped);
   }
 
   private static boolean mayHaveFailingRevision(KafkaPod pod) {
@@ -128,7 +131,10 @@ final class UpdateStep {
 
   /** Returns at most one pod: the first to have failed. */
   private static List<KafkaPod> longestUnready(List<KafkaPod> pods) {
-    return pods.stream().sorted(Comparator.comparing(KafkaPod::readinessChangeTime)).limit(1).collect(toList());
+    return pods.stream()
+        .sorted(Comparator.comparing(KafkaPod::readinessChangeTime))
+        .limit(1)
+        .collect(toList());
   }
 
   private static UpdateStep delete(List<KafkaPod> pods, String reason) {

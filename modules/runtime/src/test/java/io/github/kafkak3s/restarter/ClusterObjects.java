@@ -70,7 +70,9 @@ final class ClusterObjects {
           .put("message", "0/3 nodes are available.");
       return pod;
     }
-    status.put("startTime", description.startsWith("proven ") ? NOW.minusSeconds(86_400).toString() : since);
+    status.put(
+        "startTime",
+        description.startsWith("proven ") ? NOW.minusSeconds(86_400).toString() : since);
     boolean isReady = state.equals("ready") || state.equals("terminating");
     condition
         .put("type", "Ready")
@@ -87,7 +89,10 @@ final class ClusterObjects {
         .put("ready", isReady || state.equals("unreachable"))
         .put("started", isRunning && !state.endsWith("starting"));
     if (isRunning) {
-      container.putObject("state").putObject("running").put("startedAt", state.equals("restarting") ? NOW.toString() : since);
+      container
+          .putObject("state")
+          .putObject("running")
+          .put("startedAt", state.equals("restarting") ? NOW.toString() : since);
     } else {
       container.putObject("state").putObject("waiting").put("reason", "CrashLoopBackOff");
     }

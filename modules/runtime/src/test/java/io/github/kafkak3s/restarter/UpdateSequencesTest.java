@@ -64,7 +64,8 @@ class UpdateSequencesTest {
       Cluster next = new Cluster(committed, new ArrayList<>(pods));
       next.pods.set(index, replacement);
       if (next.hasQuorum()) {
-        next.pods.replaceAll(pod -> new Pod(pod.revision(), pod.phase(), pod.hasBeenReady() || pod.phase() == Phase.RUNNING));
+        next.pods.replaceAll(pod -> new Pod(
+            pod.revision(), pod.phase(), pod.hasBeenReady() || pod.phase() == Phase.RUNNING));
       }
       return next;
     }
@@ -86,11 +87,16 @@ class UpdateSequencesTest {
   @Test
   void crashingCommitNeverTakesASecondPodThatHasBeenReady() {
     for (Cluster cluster : reachableFrom(updated(Revision.GOOD))) {
-      if (cluster.committed().works() || cluster.pods().stream().allMatch(pod -> pod.revision().works())) {
+      if (cluster.committed().works()
+          || cluster.pods().stream().allMatch(pod -> pod.revision().works())) {
         continue;
       }
       for (int seconds : List.of(BRIEFLY, LONG)) {
-        assertFalse(podsToReplace(cluster, seconds).stream().map(cluster.pods()::get).anyMatch(Pod::hasBeenReady), cluster::toString);
+        assertFalse(
+            podsToReplace(cluster, seconds).stream()
+                .map(cluster.pods()::get)
+                .anyMatch(Pod::hasBeenReady),
+            cluster::toString);
       }
     }
   }
@@ -99,7 +105,8 @@ class UpdateSequencesTest {
   void revertOrFixReachesAllPodsFromEveryState() {
     // This revision crashes only after it has reached all pods, for example for lack of memory.
     Pod failedLater = new Pod(Revision.CRASH, Phase.STOPPED, true);
-    for (Cluster start : reachableFrom(new Cluster(Revision.CRASH, Collections.nCopies(3, failedLater)))) {
+    for (Cluster start :
+        reachableFrom(new Cluster(Revision.CRASH, Collections.nCopies(3, failedLater)))) {
       assertTrue(!start.committed().works() || finishesUpdate(start), start::toString);
     }
   }
@@ -130,7 +137,8 @@ class UpdateSequencesTest {
   }
 
   private List<Cluster> successorsOf(Cluster cluster) {
-    List<Cluster> next = new ArrayList<>(List.of(afterStep(cluster, BRIEFLY), afterStep(cluster, LONG)));
+    List<Cluster> next =
+        new ArrayList<>(List.of(afterStep(cluster, BRIEFLY), afterStep(cluster, LONG)));
     for (Revision commit : Revision.values()) {
       next.add(new Cluster(commit, cluster.pods()));
     }
@@ -152,11 +160,15 @@ class UpdateSequencesTest {
 
   /** Returns the indexes of the pods that are replaced once a state has lasted the given time. */
   private List<Integer> podsToReplace(Cluster cluster, int seconds) {
-    String description = cluster.pods().stream().map(pod -> cluster.describe(pod, seconds)).collect(Collectors.joining(", "));
+    String description = cluster.pods().stream()
+        .map(pod -> cluster.describe(pod, seconds))
+        .collect(Collectors.joining(", "));
     return decisions.computeIfAbsent(description, states -> {
       List<KafkaPod> pods = UpdateStepTest.pool("kafka", states);
       UpdateStep step = UpdateStep.next(pods);
-      return Stream.concat(step.podsToDelete().stream(), step.podToEvict().stream()).map(pods::indexOf).toList();
+      return Stream.concat(step.podsToDelete().stream(), step.podToEvict().stream())
+          .map(pods::indexOf)
+          .toList();
     });
   }
 }

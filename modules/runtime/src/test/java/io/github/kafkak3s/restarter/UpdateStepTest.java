@@ -142,11 +142,13 @@ class UpdateStepTest {
 
     assertFalse(step.podsToDelete().stream().anyMatch(KafkaPod::isReady), all);
     assertTrue(step.podsToDelete().stream().allMatch(KafkaPod::isOutdated), all);
-    step.podToEvict().ifPresent(evicted ->
-        assertTrue(pods.stream().allMatch(pod -> pod.equals(evicted) || pod.isAvailable()), all));
+    step.podToEvict()
+        .ifPresent(evicted -> assertTrue(
+            pods.stream().allMatch(pod -> pod.equals(evicted) || pod.isAvailable()), all));
     if (step.podsToDelete().stream().anyMatch(pod -> states.get(pod).startsWith("proven"))) {
       assertEquals(1, step.podsToDelete().size(), all);
-      assertFalse(all.matches(".*(missing|terminating|new (crashing|restarting|unschedulable)).*"), all);
+      assertFalse(
+          all.matches(".*(missing|terminating|new (crashing|restarting|unschedulable)).*"), all);
     }
   }
 

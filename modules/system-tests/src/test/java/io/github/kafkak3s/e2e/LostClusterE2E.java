@@ -67,11 +67,22 @@ class LostClusterE2E {
       deployAndPruneJobs("secret: storage", "secret: storge");
       // Like a scheduled Job, this Job is owned by its CronJob.
       namespace.kubectl("create", "job", "--from=" + committed("recover-cronjob"), "stuck");
-      Wait.until("the pod waits for the Secret", () -> namespace.kubectl("describe", "pods", "-l", "job-name=stuck").contains("FailedMount"));
+      Wait.until(
+          "the pod waits for the Secret",
+          () -> namespace
+              .kubectl("describe", "pods", "-l", "job-name=stuck")
+              .contains("FailedMount"));
 
       deployAndPruneJobs("secret: storge", "secret: storage");
-      Wait.until("no pod has the mistake", () -> !namespace.kubectl("get", "pods", "-o=json").contains("storge"));
-      Wait.until("a scheduled run has succeeded", () -> !namespace.kubectl("get", committed("recover-cronjob"), "-o=jsonpath={.status.lastSuccessfulTime}").isBlank());
+      Wait.until(
+          "no pod has the mistake",
+          () -> !namespace.kubectl("get", "pods", "-o=json").contains("storge"));
+      Wait.until(
+          "a scheduled run has succeeded",
+          () -> !namespace
+              .kubectl(
+                  "get", committed("recover-cronjob"), "-o=jsonpath={.status.lastSuccessfulTime}")
+              .isBlank());
     });
   }
 
@@ -96,20 +107,33 @@ class LostClusterE2E {
     site.runScenario(() -> {
       TestProject project = testCluster.project();
       // Only with a region does restic take an HTTP 404 for a missing repository.
-      project.write("storage.yaml", project.read("storage.yaml").replace("{AWS_", "{AWS_DEFAULT_REGION: us-east-1, AWS_"));
+      project.write(
+          "storage.yaml",
+          project.read("storage.yaml").replace("{AWS_", "{AWS_DEFAULT_REGION: us-east-1, AWS_"));
       project.write("empty.yaml", EMPTY_SERVER);
       kubectlInStorageNamespace("create -f empty.yaml");
       kubectlInStorageNamespace("wait --for=condition=Ready pod/empty --timeout=5m");
       kubectlInStorageNamespace("set selector service/s3 app=empty");
       loseNamespaceAndRedeploy();
       Instant end = Instant.now().plus(STORAGE_OUTAGE);
-      Wait.until("the check has failed", () -> testCluster.namespace().kubectl("get", "pods", "-o=json").contains("kind=repository"));
+      Wait.until(
+          "the check has failed",
+          () -> testCluster
+              .namespace()
+              .kubectl("get", "pods", "-o=json")
+              .contains("kind=repository"));
       Wait.until("the outage is over", () -> Instant.now().isAfter(end));
       assertFalse(site.runKafkaTopics("--list").contains("orders"));
 
       kubectlInStorageNamespace("set selector service/s3 app=s3");
       // The recovery Jobs of the outage have failed, which awaitProvisioner would not accept.
-      Wait.until("the provisioner is ready", () -> testCluster.namespace().tryKubectl("rollout", "status", "deployment/kafka-provision", "--timeout=20s").status() == 0);
+      Wait.until(
+          "the provisioner is ready",
+          () -> testCluster
+                  .namespace()
+                  .tryKubectl("rollout", "status", "deployment/kafka-provision", "--timeout=20s")
+                  .status()
+              == 0);
       System.out.println("Restored " + Duration.between(end, Instant.now()) + " after the outage");
       site.assertNoRecordsLost("restore after a storage outage", written, TOPICS);
     });

@@ -186,14 +186,18 @@ class RestarterE2E {
     testCluster.deployEdit(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
     awaitCrash(FIRST);
 
-    // The kubelet restarts a container at once after its first exit, and backs off after the second.
+    // The kubelet restarts a container at once after its first exit, and backs off after the
+    // second.
     for (int exits = 0; exits < 2; exits++) {
       String containerId = "{.status.containerStatuses[0].containerID}";
       String container = podField(SECOND, containerId);
       testCluster.namespace().exec(SECOND, "kafka", "kill 1");
-      Wait.until(SECOND + " has a new container", () -> !podField(SECOND, containerId).equals(container));
+      Wait.until(
+          SECOND + " has a new container", () -> !podField(SECOND, containerId).equals(container));
       assertEquals(uids, uidsOf(SECOND, LAST));
-      Wait.until(SECOND + " is ready", () -> podField(SECOND, "{.status.containerStatuses[0].ready}").equals("true"));
+      Wait.until(
+          SECOND + " is ready",
+          () -> podField(SECOND, "{.status.containerStatuses[0].ready}").equals("true"));
     }
 
     testCluster.project().sh("rm -r deploy && cp -R working/* .").outputOrFail();

@@ -81,12 +81,16 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   /**
-   * Adds the recovery CronJob under a hashed name. A Job keeps the template that it was created with,
-   * and blocks later runs. A commit that fixes the template therefore has to replace the CronJob,
-   * whose deletion also deletes that Job.
+   * Adds the recovery CronJob under a hashed name. A Job keeps the template that it was created
+   * with, and blocks later runs. A commit that fixes the template therefore has to replace the
+   * CronJob, whose deletion also deletes that Job.
    */
-  private void addRecoverCronJob(HasMetadata cronJob, Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
-    if (keepsReleasedJobs() || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
+  private void addRecoverCronJob(
+      HasMetadata cronJob,
+      Consumer<HasMetadata> add,
+      Function<HasMetadata, String> addWithHashedName) {
+    if (keepsReleasedJobs()
+        || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
       add.accept(cronJob);
     } else {
       var unused = addWithHashedName.apply(cronJob);

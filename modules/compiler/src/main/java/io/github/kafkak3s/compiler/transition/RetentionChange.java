@@ -57,7 +57,8 @@ record RetentionChange(
         .allMatch(now::equals);
     String pool = "the node pool of " + broker.podName();
     Map<String, String> implicit = findImplicitLowerValues(broker, was, now);
-    String confirm = implicit.isEmpty() ? "" : ". To delete them, set " + RetentionTexts.quoteSettings(implicit);
+    String confirm =
+        implicit.isEmpty() ? "" : ". To delete them, set " + RetentionTexts.quoteSettings(implicit);
     breaking.reportChange(
         implicit.isEmpty() ? RETENTION_LOWERED : RETENTION_SETTING_REMOVED,
         location,
@@ -69,11 +70,13 @@ record RetentionChange(
         "to keep these records, set %s in %s%s. To protect only some topics, first deploy a commit that sets their own config"
             .formatted(
                 RetentionTexts.quoteSettings(settings),
-                isClusterWide ? "spec.config" : "the config of " + pool, confirm));
+                isClusterWide ? "spec.config" : "the config of " + pool,
+                confirm));
   }
 
   /** Returns Kafka's built-in defaults that delete records because the broker has no setting. */
-  private static Map<String, String> findImplicitLowerValues(KafkaNode broker, TopicRetention was, TopicRetention now) {
+  private static Map<String, String> findImplicitLowerValues(
+      KafkaNode broker, TopicRetention was, TopicRetention now) {
     Map<String, String> lowered = new TreeMap<>(now.values());
     lowered.keySet().retainAll(was.valuesThatPreventLossesTo(now).keySet());
     Map<String, String> settings = toBrokerSettings(lowered, broker);

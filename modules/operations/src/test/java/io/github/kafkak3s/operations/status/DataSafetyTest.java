@@ -130,7 +130,8 @@ class DataSafetyTest {
     return table.entries().stream()
         .map(entry -> entry.problem().apply(context, new KnownError.Match(List.of("$1", "$2"))))
         .filter(DataSafetyTest::touchesData)
-        .map(problem -> problem.cause().strip()).toList();
+        .map(problem -> problem.cause().strip())
+        .toList();
   }
 
   private static boolean touchesData(Problem problem) {
