@@ -33,6 +33,9 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
  * <p>Kafka does not return passwords, so the only comparison is to authenticate, which is
  * expensive. A password is therefore verified when its file or its credential's iteration count has
  * changed. Each pass also verifies the few passwords whose last verification is the oldest.
+ *
+ * <p>One rejection is enough to set a password again. A single broker can lose all credentials at
+ * startup: Kafka's {@code ScramDelta} drops them if it applies a deletion to an empty user list.
  */
 final class Passwords {
   /**
