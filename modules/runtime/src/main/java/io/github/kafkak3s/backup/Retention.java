@@ -171,10 +171,19 @@ final class Retention {
             .anyMatch(segments -> segments.losesSegmentAt(bytes));
   }
 
-  /** Returns a retention limit of a topic, or a negative number if it has none. */
+  /** Returns whether the topic keeps more than declared until the provisioner decides. */
+  boolean keepsMoreThanDeclared(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    return !configOf(topic).equals(topic.config());
+  }
+
+  /**
+   * Returns a retention limit of a topic, or a negative number if it has none. The declared limit
+   * counts even if the saved limit is higher, because the provisioner may apply it at once.
+   */
   private long limit(TopicToRestore topic, String name)
       throws ExecutionException, InterruptedException {
-    Map<String, String> config = configOf(topic);
+    Map<String, String> config = topic.config();
     return config.getOrDefault(POLICY, defaults().get(POLICY)).contains("delete")
         ? Long.parseLong(config.getOrDefault(name, defaults().get(name)).strip())
         : -1;

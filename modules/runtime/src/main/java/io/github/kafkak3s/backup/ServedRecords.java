@@ -104,6 +104,10 @@ final class ServedRecords {
           + " remove restore from kafka.yaml. To keep them, raise the limit in the same commit.");
     } else if (expired > 0 || exceedsSize) {
       row.messages.add("Kafka deletes the old records at its next retention check.");
+      if (retention.keepsMoreThanDeclared(topic)) {
+        row.messages.add("If no commit has requested this limit, the provisioner holds it instead,"
+            + " and the records stay.");
+      }
     }
   }
 }

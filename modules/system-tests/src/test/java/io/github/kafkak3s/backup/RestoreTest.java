@@ -279,7 +279,7 @@ class RestoreTest {
   }
 
   @Test
-  void topicUnderItsOwnNameKeepsAsMuchAsInTheBackup() throws Exception {
+  void topicKeepsSavedPolicyAndSuspendsShorterDeclaredRetention() throws Exception {
     cluster.deleteTopics("purged");
     cluster.restore(
         "restore/topic/purged=purged",
@@ -287,7 +287,11 @@ class RestoreTest {
         "declared/purged/config/retention.ms=1",
         "declared/purged/config/delete.retention.ms=999999999");
     assertEquals(
-        Map.of("cleanup.policy", "compact", "delete.retention.ms", "999999999"),
+        Map.of(
+            "cleanup.policy", "compact",
+            "delete.retention.ms", "999999999",
+            "retention.ms", "-1",
+            "retention.bytes", "-1"),
         cluster.topicConfig("purged"));
   }
 

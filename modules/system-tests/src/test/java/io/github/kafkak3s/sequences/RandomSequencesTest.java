@@ -28,6 +28,13 @@ class RandomSequencesTest {
   private static final String PROPERTY = "kafka-k3s.sequences";
   private static final int EVENTS = 12;
 
+  /** Shortened sequences that have found a bug. */
+  private static final List<String> REGRESSIONS = List.of(
+      "LOSE_CLUSTER,RECOVER,DELETE_TOPIC,PRUNE",
+      "LOSE_CLUSTER,RECOVER,LOSE_DISK,WRITE,PRUNE",
+      "SHORTEN_RETENTION,LOSE_CLUSTER,RECOVER",
+      "SHORTEN_RETENTION,LOSE_CLUSTER,RESTORE_ALL");
+
   @Test
   void noSequenceBreaksAnInvariant() throws Exception {
     assumeTrue(
@@ -70,9 +77,9 @@ class RandomSequencesTest {
       return List.of(replay.split("/"));
     }
     int first = Integer.getInteger(PROPERTY + ".seed", 1);
-    return IntStream.range(first, first + Integer.getInteger(PROPERTY, 4))
-        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)))
-        .toList();
+    Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 4))
+        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)));
+    return Stream.concat(REGRESSIONS.stream(), random).toList();
   }
 
   /** The classes of another plugin release come first, so its compiler and its jars are tested. */

@@ -228,7 +228,7 @@ final class Sequence {
     Set<String> earlierTopics = cluster.clients().topics();
     JobResult result = job.call();
     if (!result.report().isEmpty()) {
-      invariants.checkRecords(deployed);
+      provision();
       invariants.checkRestore(result, earlierTopics);
     }
     return result;
