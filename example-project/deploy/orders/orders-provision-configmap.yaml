@@ -15,8 +15,10 @@ metadata:
     kafka-k3s/brokers: orders-0 orders-1 orders-2
 data:
   cluster.state: |
-    # The desired state of the cluster. Anything that is not listed here is left as it is.
+    # The desired state of the cluster. Users that are not listed here lose their access.
     default min.insync.replicas=2
+    undeclared revoke
+    inherited brokers=0,1,2 cleanup.policy=delete delete.retention.ms=86400000 min.compaction.lag.ms=0 retention.bytes=536870912 retention.ms=259200000
     topic orders.billed partitions=6 cleanup.policy=compact
     topic orders.created partitions=6
     login scram-sha-512

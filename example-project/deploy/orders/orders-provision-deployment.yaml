@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: d677930b3aa5155bf6231d3c7029c09b6fa6463fee857c912ff1ab5c730fb850
+        kafka-k3s/config-sha256: 0f4d619c90d2b87704c0dc1bb8a85bfe3a4a803f8dcdb39c7b9e62ae685ba59e
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -42,7 +42,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      initContainers:
+      containers:
         - name: provision
           image: docker.io/apache/kafka:4.3.1
           imagePullPolicy: IfNotPresent
@@ -50,22 +50,34 @@ spec:
             - /usr/bin/env
             - LOG_DIR=/tmp
             - KAFKA_HEAP_OPTS=-Xmx64m
-            - KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1
+            - KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms16m -Xmn8m -Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory
             - CLASSPATH=/etc/kafka-k3s-program/provision.jar
             - /opt/kafka/bin/kafka-run-class.sh
             - io.github.kafkak3s.provision.Provision
-            - --apply
+            - --watch=/tmp/provision
           args:
             - /etc/kafka-k3s
             - /etc/kafka-k3s/client.properties
             - /etc/kafka-k3s-passwords
             - orders-bootstrap.orders.svc.cluster.local:9095
+          env:
+            - name: KAFKA_JMX_OPTS
+              value: -XX:-UsePerfData
           resources:
             requests:
               cpu: 20m
-              memory: 64Mi
+              memory: 128Mi
             limits:
               memory: 256Mi
+          readinessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - test -f /tmp/provision/ready
+            periodSeconds: 5
+            timeoutSeconds: 10
+            failureThreshold: 2
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -86,70 +98,6 @@ spec:
               readOnly: true
             - name: passwords
               mountPath: /etc/kafka-k3s-passwords
-              readOnly: true
-          terminationMessagePolicy: FallbackToLogsOnError
-      containers:
-        - name: idle
-          image: docker.io/apache/kafka:4.3.1
-          imagePullPolicy: IfNotPresent
-          command:
-            - tail
-            - -f
-            - /dev/null
-          resources:
-            requests:
-              cpu: 1m
-              memory: 16Mi
-            limits:
-              memory: 32Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-        - name: mover
-          image: docker.io/apache/kafka:4.3.1
-          imagePullPolicy: IfNotPresent
-          command:
-            - /bin/sh
-            - -c
-            - "\"$@\" && exec tail -f /dev/null"
-            - mover
-            - /usr/bin/env
-            - LOG_DIR=/tmp
-            - KAFKA_HEAP_OPTS=-Xmx64m
-            - KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1
-            - CLASSPATH=/etc/kafka-k3s-program/provision.jar
-            - /opt/kafka/bin/kafka-run-class.sh
-            - io.github.kafkak3s.provision.Provision
-            - --move
-          args:
-            - /etc/kafka-k3s
-            - /etc/kafka-k3s/client.properties
-          resources:
-            requests:
-              cpu: 20m
-              memory: 64Mi
-            limits:
-              memory: 256Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: config
-              mountPath: /etc/kafka-k3s
-              readOnly: true
-            - name: program
-              mountPath: /etc/kafka-k3s-program
-              readOnly: true
-            - name: tmp
-              mountPath: /tmp
-            - name: tls
-              mountPath: /etc/kafka-k3s-tls
               readOnly: true
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
@@ -173,11 +121,13 @@ spec:
                   items:
                     - key: password
                       path: billing
+                  optional: true
               - secret:
                   name: orders-user-shop
                   items:
                     - key: password
                       path: shop
+                  optional: true
       dnsConfig:
         options:
           - name: ndots

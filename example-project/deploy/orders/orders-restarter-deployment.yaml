@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/restarter: "true"
       annotations:
-        kafka-k3s/config-sha256: 913f8e4a4f19100e08401bbb0e7cc8e382b46b659595728951514d6816d00a9e
+        kafka-k3s/config-sha256: 6db2dd6489f6913fb301cd16bcfd4b4f8c39c4cac7e90e6e8fd7e92c3d8e1025
     spec:
       serviceAccountName: orders-restarter
       automountServiceAccountToken: true
