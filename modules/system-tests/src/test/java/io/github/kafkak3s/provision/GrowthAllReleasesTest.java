@@ -188,6 +188,10 @@ public class GrowthAllReleasesTest {
       cluster.node("kafka-0").kill();
       cluster.node("kafka-3").kill();
       assertEquals(3, client.createTopic("later").replicationFactor());
+      // The quorum survives two failures, but a partition with replicas on both nodes does not.
+      cluster.node("kafka-0").start();
+      cluster.node("kafka-3").start();
+      traffic.awaitWrites();
       stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
