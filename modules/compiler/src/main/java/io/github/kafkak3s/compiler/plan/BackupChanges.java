@@ -37,13 +37,18 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
           section = Section.DELETES_RECORDS;
           details.add(Detail.of("prune", "deletes the older backups"));
         }
-        changes.add(Change.unnamed(section, action, subject, describe(action, details)));
+        changes.add(Change.unnamed(section, action, subject, describe(subject, action, details)));
       }
     }
     return changes;
   }
 
-  private static List<Detail> describe(Action action, List<Detail> details) {
+  private static List<Detail> describe(Subject subject, Action action, List<Detail> details) {
+    if (subject == Subject.RESTORE && action == Action.DELETE) {
+      return List.of(
+          Detail.of("retention", "suspended retention resumes, and deletes expired records"),
+          Detail.of("prune", "pruning resumes"));
+    }
     return switch (action) {
       case ADD -> details.stream().map(Detail::asInitialValue).toList();
       case CHANGE -> details;
