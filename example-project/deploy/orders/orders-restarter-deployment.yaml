@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/restarter: "true"
       annotations:
-        kafka-k3s/config-sha256: 6db2dd6489f6913fb301cd16bcfd4b4f8c39c4cac7e90e6e8fd7e92c3d8e1025
+        kafka-k3s/config-sha256: fb8ca102934a779f4c4d4b258a1364a29f5a0cbe9534c554e1cc4c3e2b562010
     spec:
       serviceAccountName: orders-restarter
       automountServiceAccountToken: true

@@ -10,6 +10,9 @@ final class KafkaPod {
   /** The kubelet sets a pod's start time and its first Ready condition almost simultaneously. */
   private static final Duration FIRST_STATUS_TOLERANCE = Duration.ofSeconds(5);
 
+  /** The time after its grace period from which a terminating pod is taken to be on a dead node. */
+  private static final Duration TERMINATION_TOLERANCE = Duration.ofMinutes(5);
+
   private final String name;
   private final JsonNode pod;
   private final JsonNode statefulSet;
@@ -66,6 +69,25 @@ final class KafkaPod {
         && !Instant.parse(started.asText()).plus(duration).isAfter(now);
   }
 
+  /** Returns whether Kafka has exited in this pod, and has not run for the given time since. */
+  boolean hasRestartedWithin(Duration duration) {
+    return kafkaContainer().path("restartCount").asInt() > 0 && !isRunningFor(duration);
+  }
+
+  boolean isUnschedulable() {
+    return condition("PodScheduled").path("status").asText().equals("False");
+  }
+
+  boolean isStuckTerminating() {
+    JsonNode deadline = pod.at("/metadata/deletionTimestamp");
+    return deadline.isTextual()
+        && Instant.parse(deadline.asText()).plus(TERMINATION_TOLERANCE).isBefore(now);
+  }
+
+  boolean isInSamePoolAs(KafkaPod other) {
+    return statefulSet.at("/metadata/name").equals(other.statefulSet.at("/metadata/name"));
+  }
+
   /** Returns whether the pod has ever been ready, which shows that its revision can work. */
   boolean hasBeenReady() {
     if (isReady()) {
@@ -103,8 +125,8 @@ final class KafkaPod {
     if (isReady()) {
       return "has been ready for less than " + minReadySeconds() + " s";
     }
-    JsonNode scheduled = condition("PodScheduled");
-    if (scheduled.path("status").asText().equals("False")) {
+    if (isUnschedulable()) {
+      JsonNode scheduled = condition("PodScheduled");
       return "cannot be scheduled: " + scheduled.path("message").asText().replaceAll("\\.+$", "");
     }
     for (JsonNode init : pod.at("/status/initContainerStatuses")) {

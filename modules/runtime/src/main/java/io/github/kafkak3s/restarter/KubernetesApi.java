@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -28,13 +29,14 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The four Kubernetes API requests that the restarter's Role allows. The token and the CA are read
- * for each request, because the kubelet rotates them.
+ * The Kubernetes API requests that the restarter's Role allows. The token and the CA are read for
+ * each request, because the kubelet rotates them.
  */
 final class KubernetesApi {
   private static final int TIMEOUT_MILLIS = 20_000;
   private static final int HTTP_TOO_MANY_REQUESTS = 429;
   private static final String CORE_API = "/api/v1";
+  private static final String BATCH_API = "/apis/batch/v1";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final URI server;
@@ -63,6 +65,31 @@ final class KubernetesApi {
   /** Returns a pod, or a missing node if it does not exist. */
   JsonNode getPod(String name) throws ApiException {
     return get(pathOf(CORE_API, "pods/" + name));
+  }
+
+  /** Returns a PVC, or a missing node if it does not exist. */
+  JsonNode getPvc(String name) throws ApiException {
+    return get(pathOf(CORE_API, "persistentvolumeclaims/" + name));
+  }
+
+  /** Returns a CronJob, or a missing node if it does not exist. */
+  JsonNode getCronJob(String name) throws ApiException {
+    return get(pathOf(BATCH_API, "cronjobs/" + name));
+  }
+
+  /** Returns an array of the Jobs that match a label selector. */
+  JsonNode listJobs(String selector) throws ApiException {
+    return get(pathOf(BATCH_API, "jobs?labelSelector=" + URLEncoder.encode(selector, UTF_8)))
+        .path("items");
+  }
+
+  /** Deletes a Job and its pods. The request fails if the Job has changed since it was read. */
+  void deleteJob(JsonNode job) throws ApiException {
+    JsonNode metadata = job.path("metadata");
+    // By default, the API server would orphan the pods.
+    ObjectNode options = JSON.createObjectNode().put("propagationPolicy", "Background");
+    options.putObject("preconditions").set("resourceVersion", metadata.path("resourceVersion"));
+    send("DELETE", pathOf(BATCH_API, "jobs/" + metadata.path("name").asText()), options);
   }
 
   /** Deletes a pod. The request fails if the pod has changed since it was read. */

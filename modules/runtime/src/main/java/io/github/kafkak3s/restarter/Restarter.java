@@ -52,7 +52,8 @@ public final class Restarter {
   }
 
   /**
-   * Runs until the pod is stopped.
+   * Runs until the pod is stopped. The environment variables {@code JOB_SELECTOR} and
+   * {@code BROKER_PVCS} turn on the check for {@link StuckJobs}.
    *
    * @param arguments the status file, then {@code <StatefulSet>=<rollout annotation>} for each pool
    */
@@ -69,11 +70,20 @@ public final class Restarter {
     int port = Integer.parseInt(System.getenv("KUBERNETES_SERVICE_PORT"));
     // This constructor adds the brackets that an IPv6 address needs.
     URI server = new URI("https", null, host, port, null, null, null);
-    Restarter restarter = new Restarter(
-        new KubernetesApi(server, SERVICE_ACCOUNT), rollouts, Path.of(arguments[0]), System.out);
-    restarter.report("Reading the StatefulSets " + String.join(", ", rollouts.keySet()) + ".");
+    KubernetesApi api = new KubernetesApi(server, SERVICE_ACCOUNT);
+    Restarter restarter = new Restarter(api, rollouts, Path.of(arguments[0]), System.out);
+    Optional<StuckJobs> jobs = Optional.ofNullable(System.getenv("JOB_SELECTOR"))
+        .map(selector -> new StuckJobs(
+            api,
+            selector,
+            List.of(System.getenv("BROKER_PVCS").split(",")),
+            restarter::logAboveStatus));
+    if (!rollouts.isEmpty()) {
+      restarter.report("Reading the StatefulSets " + String.join(", ", rollouts.keySet()) + ".");
+    }
     while (true) {
       restarter.poll(Instant.now());
+      jobs.ifPresent(each -> each.poll(Instant.now()));
       Thread.sleep(restarter.status.equals(UP_TO_DATE) ? IDLE_POLL_MILLIS : UPDATING_POLL_MILLIS);
     }
   }
@@ -146,6 +156,14 @@ public final class Restarter {
       }
     }
     return step.message();
+  }
+
+  /**
+   * Logs a line, and repeats the status, which users and {@code status} expect in the last line.
+   */
+  private void logAboveStatus(String line) {
+    log.println(line);
+    log.println(status);
   }
 
   private void report(String message) throws IOException {

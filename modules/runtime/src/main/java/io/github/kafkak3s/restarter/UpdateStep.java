@@ -24,9 +24,6 @@ final class UpdateStep {
    */
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The uptime after which Kafka is not considered to be in a crash loop. */
-  private static final Duration STABLE_UPTIME = Duration.ofMinutes(1);
-
   private final List<KafkaPod> podsToDelete;
   private final Optional<KafkaPod> podToEvict;
   private final String message;
@@ -52,7 +49,7 @@ final class UpdateStep {
     }
     for (KafkaPod pod : outdated) {
       if (unavailable.isEmpty() || unavailable.equals(List.of(pod))) {
-        return new UpdateStep(List.of(), Optional.of(pod), "Evicted " + pod.name() + ".");
+        return evictUnlessCrashing(pod, pods);
       }
     }
     List<KafkaPod> stalled = stalledPodsToDelete(pods, filter(outdated, pod -> !pod.isReady()));
@@ -63,6 +60,22 @@ final class UpdateStep {
     String blockers = unavailable.stream()
         .map(pod -> "Waiting for " + pod.name() + ", which " + pod.reasonUnavailable() + ".")
         .collect(joining(" "));
+    return waitFor(blockers, outdated);
+  }
+
+  private static UpdateStep evictUnlessCrashing(KafkaPod pod, List<KafkaPod> pods) {
+    Optional<KafkaPod> restarted = new NewRevision(pods).findRecentlyRestartedPod();
+    // A pod that has never been ready has no working revision to lose.
+    if (restarted.isEmpty() || !pod.hasBeenReady()) {
+      return new UpdateStep(List.of(), Optional.of(pod), "Evicted " + pod.name() + ".");
+    }
+    return waitFor(
+        "Waiting for " + restarted.get().name() + ", which has restarted and must keep running for "
+            + NewRevision.CRASH_FREE_TIME.toMinutes() + " minutes.",
+        filter(pods, KafkaPod::isOutdated));
+  }
+
+  private static UpdateStep waitFor(String blockers, List<KafkaPod> outdated) {
     return new UpdateStep(
         List.of(),
         Optional.empty(),
@@ -76,21 +89,10 @@ final class UpdateStep {
     if (!neverReady.isEmpty()) {
       return neverReady;
     }
-    return pods.stream().anyMatch(UpdateStep::mayHaveFailingRevision)
-        ? List.of()
-        : longestUnready(stopped);
-  }
-
-  private static boolean mayHaveFailingRevision(KafkaPod pod) {
-    if (pod.isOutdated()) {
-      // This pod may be between two crashes, and is then the one to try the new revision.
-      return !pod.hasBeenReady() && !isStable(pod);
-    }
-    return !pod.hasBeenReady() || !isStable(pod);
-  }
-
-  private static boolean isStable(KafkaPod pod) {
-    return pod.isAvailable() || pod.isRunningFor(STABLE_UPTIME);
+    // Such a pod may be between two crashes, and is then the one to try the new revision.
+    boolean hasUnprovenPod =
+        outdated.stream().anyMatch(pod -> !pod.hasBeenReady() && !NewRevision.isStable(pod));
+    return !hasUnprovenPod && new NewRevision(pods).works() ? longestUnready(stopped) : List.of();
   }
 
   /**
@@ -104,7 +106,9 @@ final class UpdateStep {
     List<KafkaPod> brokers = filter(pods, KafkaPod::isBroker);
     boolean isStalled = !candidates.isEmpty()
         && brokers.stream().noneMatch(KafkaPod::isReady)
-        && pods.stream().allMatch(pod -> pod.isReady() || pod.isUnreadyFor(STALL_TIMEOUT));
+        && pods.stream()
+            .allMatch(pod ->
+                pod.isReady() || pod.isUnreadyFor(STALL_TIMEOUT) || pod.isStuckTerminating());
     if (!isStalled) {
       return List.of();
     }
@@ -113,9 +117,7 @@ final class UpdateStep {
     if (!neverReady.isEmpty()) {
       return neverReady;
     }
-    // Without a quorum, a pod with a fix cannot become ready. It can only keep running.
-    boolean isNewRevisionStable = pods.stream().allMatch(pod -> pod.isOutdated() || isStable(pod));
-    return isNewRevisionStable ? longestUnready(dispensable) : List.of();
+    return new NewRevision(pods).mayEndOutage() ? longestUnready(dispensable) : List.of();
   }
 
   /** Returns the candidates that can stop although brokers that are not ready may serve clients. */

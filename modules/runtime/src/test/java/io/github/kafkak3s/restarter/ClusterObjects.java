@@ -20,6 +20,7 @@ final class ClusterObjects {
   static ObjectNode statefulSet(String name, int replicas) {
     ObjectNode set = JSON.createObjectNode();
     set.putObject("metadata")
+        .put("name", name)
         .put("generation", 2)
         .putObject("annotations")
         .put("kafka-k3s/rollout", ROLLOUT);
@@ -41,13 +42,15 @@ final class ClusterObjects {
    *
    * @param description the revision ({@code old} or {@code new}), the state, and optionally the
    *     seconds since the readiness changed, such as {@code old ready 5}; the default is a minute.
-   *     The prefix {@code proven} means that the pod has been ready before
+   *     The prefix {@code proven} means that the pod has been ready before, and {@code restarted}
+   *     that Kafka has exited in it
    */
   static JsonNode pod(String name, String description) {
     if (description.equals("missing")) {
       return MissingNode.getInstance();
     }
-    List<String> words = List.of(description.replace("proven ", "").split(" ", -1));
+    List<String> words =
+        List.of(description.replaceAll("proven |restarted ", "").split(" ", -1));
     String state = words.get(1);
     String since =
         NOW.minusSeconds(words.size() > 2 ? Long.parseLong(words.get(2)) : 60).toString();
@@ -86,6 +89,7 @@ final class ClusterObjects {
     ObjectNode container = status.putArray("containerStatuses").addObject().put("name", "kafka");
     boolean isRunning = !state.equals("formatting") && !state.equals("crashing");
     container
+        .put("restartCount", description.contains("restarted ") ? 1 : 0)
         .put("ready", isReady || state.equals("unreachable"))
         .put("started", isRunning && !state.endsWith("starting"));
     if (isRunning) {

@@ -40,6 +40,9 @@ class RestarterTest {
   private static final String STATEFUL_SET = "/apis/apps/v1/namespaces/shop/statefulsets/kafka";
   private static final String PODS = "/api/v1/namespaces/shop/pods/";
 
+  private static final String BATCH = "/apis/batch/v1/namespaces/shop/";
+  private static final String LIST_JOBS = "GET " + BATCH + "jobs?labelSelector=cluster%3Dkafka";
+
   private record Response(int statusCode, String body) {}
 
   /** The responses by method and path. Any other request gets 404. */
@@ -55,6 +58,7 @@ class RestarterTest {
   private CertificateAuthority ca;
   private HttpsServer server;
   private Restarter restarter;
+  private StuckJobs jobs;
 
   @BeforeEach
   void startServer() throws IOException, GeneralSecurityException {
@@ -83,6 +87,11 @@ class RestarterTest {
         Map.of("kafka", ClusterObjects.ROLLOUT),
         directory.resolve("status"),
         new PrintStream(log, true, UTF_8));
+    jobs = new StuckJobs(
+        new KubernetesApi(address, directory),
+        "cluster=kafka",
+        List.of("data-kafka-0"),
+        new PrintStream(log, true, UTF_8)::println);
     setStatefulSet(ClusterObjects.statefulSet("kafka", 2));
     setPods("old ready", "old ready");
   }
@@ -204,6 +213,66 @@ class RestarterTest {
 
     Files.writeString(directory.resolve("token"), validToken);
     assertEquals(Restarter.UP_TO_DATE, poll());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      "ready": 0                                     | 121 | typo   | false | its CronJob has changed
+      "ready": 0                                     | 121 | restic | true  | the PVC data-kafka-0 is being deleted
+      "ready": 0                                     | 999 | restic | false |
+      "ready": 0                                     | 119 | typo   | true  |
+      "ready": 1                                     | 999 | typo   | true  |
+      "active": 1                                    | 999 | typo   | true  |
+      "ready": 0, "conditions": [{"status": "True"}] | 999 | typo   | true  |
+      """)
+  void deletesOnlyJobThatCannotStartAndIsInTheWay(
+      String status, int age, String image, boolean isPvcDeleted, String reason) {
+    String template = """
+        "spec": {"template": {"spec": {"initContainers": [{"image": "%s"}],
+          "volumes": [{"persistentVolumeClaim": {"claimName": "data-kafka-0"}}]}}}""";
+    String list = """
+        {"items": [{"metadata": {"name": "run", "resourceVersion": "7",
+          "ownerReferences": [{"kind": "CronJob", "name": "backup"}]},
+          %s, "status": {%s, "startTime": "%s"}}]}""";
+    responses.put(
+        LIST_JOBS,
+        new Response(
+            200,
+            list.formatted(
+                template.formatted(image), status, ClusterObjects.NOW.minusSeconds(age))));
+    responses.put(
+        "GET " + BATCH + "cronjobs/backup",
+        new Response(200, "{\"spec\": {\"jobTemplate\": {" + template.formatted("restic") + "}}}"));
+    responses.put(
+        "GET /api/v1/namespaces/shop/persistentvolumeclaims/data-kafka-0",
+        new Response(
+            200, isPvcDeleted ? "{\"metadata\": {\"deletionTimestamp\": \"now\"}}" : "{}"));
+    responses.put("DELETE " + BATCH + "jobs/run", new Response(200, "{}"));
+
+    jobs.poll(ClusterObjects.NOW);
+
+    if (reason == null) {
+      assertEquals(List.of(), changes);
+      assertEquals("", log.toString(UTF_8));
+      return;
+    }
+    assertEquals(List.of("""
+        DELETE /apis/batch/v1/namespaces/shop/jobs/run \
+        {"propagationPolicy":"Background","preconditions":{"resourceVersion":"7"}}"""), changes);
+    assertEquals(
+        "Deleted the Job run, because its pod was not running and " + reason + ".",
+        log.toString(UTF_8).strip());
+  }
+
+  @Test
+  void logsForbiddenJobListOnce() {
+    responses.put(LIST_JOBS, new Response(403, "forbidden"));
+
+    jobs.poll(ClusterObjects.NOW);
+    jobs.poll(ClusterObjects.NOW);
+
+    assertEquals(
+        1, log.toString(UTF_8).lines().filter(line -> line.contains("403")).count());
   }
 
   /** Polls once and returns the line that the readiness probe would read. */

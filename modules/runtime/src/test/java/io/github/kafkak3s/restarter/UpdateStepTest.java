@@ -108,6 +108,34 @@ class UpdateStepTest {
     assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      restarted new ready 599, old ready, old ready             | wait
+      restarted new ready 600, old ready, old ready             | evict kafka-1
+      restarted new ready 90, proven old crashing 5, old ready  | wait
+      restarted new ready 90, proven old lagging, old ready     | wait
+      restarted new ready 90, old starting, old ready           | evict kafka-1
+      restarted old ready 20, new ready, new ready              | evict kafka-2
+      """)
+  void distrustsUpdatedPodAfterItsRestart(String pods, String expected) {
+    assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      new starting 900, proven old crashing 400, proven old lagging 400        | wait
+      new lagging 900, proven old lagging 400, proven old lagging 400          | wait
+      new starting 400, proven old crashing 900, proven old lagging 900        | delete kafka-1
+      new unschedulable 900, proven old crashing 400, proven new lagging 400   | delete kafka-1
+      new unschedulable 400, proven old crashing 900, proven old crashing 900  | wait
+      old terminating 900, proven old crashing 400, proven old crashing 400    | delete kafka-1
+      old terminating 100, proven old crashing 400, proven old crashing 400    | wait
+      old terminating 900, proven old lagging 400, proven old lagging 400      | wait
+      """)
+  void withoutQuorumTriesOnlyRevisionThatHasNotFailed(String pods, String expected) {
+    assertEquals(expected, describe(UpdateStep.next(pool("kafka", pods))));
+  }
+
   @Test
   void isSafeInAllStatesOfThreePods() {
     Map<KafkaPod, String> states = new HashMap<>();
@@ -123,7 +151,8 @@ class UpdateStepTest {
 
   /** Returns one pod in each state, and adds the descriptions to the given map. */
   private static List<KafkaPod> podInAllStates(Map<KafkaPod, String> states) {
-    List<String> descriptions = new ArrayList<>(List.of("missing", "old terminating"));
+    List<String> descriptions = new ArrayList<>(
+        List.of("missing", "old terminating", "old terminating 900", "restarted new ready 90"));
     for (String format : List.of("old %s 1", "old %s 900", "new %s 1", "new %s 900")) {
       descriptions.addAll(List.of(format.formatted("ready"), format.formatted("unschedulable")));
       // The states formatting and unreachable differ from crashing and lagging only in the message.
@@ -145,10 +174,15 @@ class UpdateStepTest {
     step.podToEvict()
         .ifPresent(evicted -> assertTrue(
             pods.stream().allMatch(pod -> pod.equals(evicted) || pod.isAvailable()), all));
+    if (all.contains("restarted new")) {
+      assertFalse(step.podToEvict().filter(KafkaPod::hasBeenReady).isPresent(), all);
+    }
     if (step.podsToDelete().stream().anyMatch(pod -> states.get(pod).startsWith("proven"))) {
       assertEquals(1, step.podsToDelete().size(), all);
       assertFalse(
-          all.matches(".*(missing|terminating|new (crashing|restarting|unschedulable)).*"), all);
+          all.matches(".*(missing|terminating(?! 900)|restarted|new (crashing|restarting)).*"),
+          all);
+      assertTrue(!all.contains("new unschedulable") || all.contains("proven new"), all);
     }
   }
 

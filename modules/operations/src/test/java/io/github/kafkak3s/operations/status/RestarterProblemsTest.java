@@ -91,6 +91,25 @@ class RestarterProblemsTest {
   }
 
   @Test
+  void pauseAfterRestartOfUpdatedPodIsNotAFailureOfTheRestarter() throws Exception {
+    String restarted = """
+        changes:
+          Pod/kafka-2:
+            status:
+              containerStatuses:
+                - {name: kafka, ready: true, started: true, restartCount: 1, state: {running: {startedAt: '2026-12-20T18:40:00Z'}}}
+        """;
+
+    assertOnlyProblem(
+        Severity.WARNING,
+        "The rolling update is paused, because Kafka has restarted in the updated pod kafka-2",
+        problems(
+            OUTDATED,
+            restarted,
+            unreadyRestarter("state: {running: {startedAt: '2026-12-20T18:30:00Z'}}")));
+  }
+
+  @Test
   void reportsMissingRestarter() throws Exception {
     String missing =
         "changes: {Deployment/kafka-restarter: null, Pod/%s: null}".formatted(RESTARTER_POD);

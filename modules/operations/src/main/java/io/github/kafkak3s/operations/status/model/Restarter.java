@@ -14,7 +14,9 @@ public final class Restarter {
     return statefulSet.annotations().containsKey(Workload.ROLLOUT_ANNOTATION);
   }
 
+  /** Returns false for a restarter that updates no StatefulSet, and only deletes stuck Jobs. */
   public static boolean isRestarter(Workload workload) {
-    return workload.podLabels(0).containsKey(LABEL);
+    return workload.podLabels(0).containsKey(LABEL)
+        && !workload.podSpec().textAt("containers", "0", "args", "0").isEmpty();
   }
 }

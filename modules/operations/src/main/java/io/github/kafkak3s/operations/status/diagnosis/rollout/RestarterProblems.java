@@ -26,6 +26,9 @@ public record RestarterProblems(StatusContext context) {
   /** How long the restarter may take to act once all pods are ready. */
   private static final int REACTION_MINUTES = 3;
 
+  /** How long an updated pod must run after a restart, before the restarter evicts the next pod. */
+  private static final int CRASH_FREE_MINUTES = 10;
+
   /**
    * Reports a restarter that is missing, fails or does not act. This is an error while pods are
    * outdated, and a warning otherwise.
@@ -82,6 +85,7 @@ public record RestarterProblems(StatusContext context) {
   private Optional<Problem> diagnoseInaction(K8sObject restarter, List<String> outdated) {
     List<PodState> pods = context.live().podsOf(restarter);
     boolean isSettled = missingPods().isEmpty()
+        && (outdated.isEmpty() || recentlyRestartedPods().isEmpty())
         && context.kafkaPods().stream()
             .allMatch(pod -> context.isOlderThan(pod.readySince(), REACTION_MINUTES))
         && pods.stream().allMatch(pod -> context.isOlderThan(pod.runningSince(), REACTION_MINUTES));
@@ -112,7 +116,11 @@ public record RestarterProblems(StatusContext context) {
     List<String> missing = missingPods();
     // An outdated pod does not wait for itself.
     if (missing.isEmpty() && unready.size() <= 1 && outdated.containsAll(unready)) {
-      return Optional.of(UpdateMessages.rollingUpdate().withPods(PodState.names(outdated)));
+      List<String> restarted = recentlyRestartedPods();
+      Problem update = restarted.isEmpty()
+          ? UpdateMessages.rollingUpdate()
+          : UpdateMessages.updatePausedAfterRestart(context, restarted.get(0), CRASH_FREE_MINUTES);
+      return Optional.of(update.withPods(PodState.names(outdated)));
     }
     List<String> names =
         Stream.concat(missing.stream(), unready.stream().map(PodState::name)).toList();
@@ -145,6 +153,13 @@ public record RestarterProblems(StatusContext context) {
       return "is not scheduled";
     }
     return pod.isFailing() ? "fails to start" : pod.isServing() ? "is not in sync" : "is starting";
+  }
+
+  private List<String> recentlyRestartedPods() {
+    List<PodState> outdated = outdatedPods();
+    return PodState.names(context.kafkaPods(pod -> !outdated.contains(pod)
+        && pod.restarts() > 0
+        && !context.isOlderThan(pod.runningSince(), CRASH_FREE_MINUTES)));
   }
 
   private List<String> missingPods() {

@@ -46,6 +46,14 @@ final class UpdateMessages {
                 + " docs/rolling-updates.md, \"Force an update\"");
   }
 
+  static Problem updatePausedAfterRestart(StatusContext context, String pod, int minutes) {
+    return Problem.warning(
+            "The rolling update is paused, because Kafka has restarted in the updated pod " + pod)
+        .withEffect("will be restarted when " + pod + " has run for " + minutes + " minutes")
+        .withHelp("if the commit caused the restart, revert it. To see the cause, run "
+            + context.kubectlCommand("logs --previous " + pod + " -c kafka"));
+  }
+
   static Problem updateInProgress(String reasons) {
     return Problem.info("A rolling update is in progress, and is waiting for " + reasons)
         .withEffect("will be restarted when all other pods are ready")
