@@ -113,13 +113,19 @@ final class DefaultsSelector {
           .orElse(now);
     }
     if (defaults(now).keepsReleasedJar(BundledProgram.RESTARTER)
-        && committed.areChangedBy(now.texts())) {
+        && (committed.areChangedBy(now.texts()) || changesBackup(now, committed))) {
       now = tryRenderWith(
               defaults(now).withCurrentRestarter(),
               "the newer version of the restarter",
               now,
               committed)
           .orElse(now);
+    }
+    if (now.cluster().orElseThrow().restarterDeletesStuckJobs()
+        && !kept.cluster().orElseThrow().restarterDeletesStuckJobs()) {
+      now.notes()
+          .add(
+              "the restarter now also deletes backup Jobs that cannot start. For this, its Role allows listing and deleting the Jobs in the namespace");
     }
     if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
       now.notes()
@@ -139,8 +145,13 @@ final class DefaultsSelector {
         || defaults.keepsReleasedJar(BundledProgram.BACKUP);
     return isReleased
         && (cluster.needsProvisioner() && !committed.hasSameProvisioner(rendering.texts())
-            || cluster.backup().isPresent()
-                && !committed.hasSameBackup(cluster.name(), rendering.texts()));
+            || changesBackup(rendering, committed));
+  }
+
+  private static boolean changesBackup(RenderedCluster rendering, CommittedStatefulSets committed) {
+    Cluster cluster = rendering.cluster().orElseThrow();
+    return cluster.backup().isPresent()
+        && !committed.hasSameBackup(cluster.name(), rendering.texts());
   }
 
   /**

@@ -507,23 +507,31 @@ class ReleasedBundlesTest {
 
   @Test
   void releasedRestarterIsReplacedWithTheNextUpdate() throws IOException {
-    String file = "kafka/kafka-restarter.jar-configmap.yaml";
+    writeReleasedProject(
+        new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
+
+    editKafkaYaml(project, text -> text + "  restart: now\n");
+
+    assertTrue(compileToFiles(project)
+        .get("kafka/kafka-restarter.jar-configmap.yaml")
+        .contains(BundledProgram.RESTARTER.jar().sha256()));
+  }
+
+  @Test
+  void releasedRestarterIsReplacedWithTheBackupJobsAndNotesItsPermissions() throws IOException {
     SortedMap<String, String> before = writeReleasedProject(
         new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
 
     editKafkaYaml(project, text -> text.replace("partitions: 6", "partitions: 9"));
-    SortedMap<String, String> afterTopicChange = compileToFiles(project);
-    for (String kept : List.of(file, "kafka/kafka-statefulset.yaml")) {
-      assertEquals(before.get(kept), afterTopicChange.get(kept), kept);
-    }
-    assertTrue(afterTopicChange
-        .get("kafka/kafka-provision-program-configmap.yaml")
-        .contains(BundledProgram.PROVISION.jar().sha256()));
 
-    editKafkaYaml(project, text -> text + "  restart: now\n");
-    assertTrue(compileToFiles(project)
-        .get(file)
-        .contains(BundledProgram.RESTARTER.jar().sha256()));
+    SortedMap<String, String> after = compileToFiles(project);
+    assertEquals(
+        before.get("kafka/kafka-statefulset.yaml"), after.get("kafka/kafka-statefulset.yaml"));
+    for (BundledProgram program :
+        List.of(BundledProgram.PROVISION, BundledProgram.BACKUP, BundledProgram.RESTARTER)) {
+      assertTrue(after.toString().contains(program.jar().sha256()), program::toString);
+    }
+    assertTrue(after.get("notes.txt").contains("its Role allows listing and deleting the Jobs"));
   }
 
   @Test

@@ -122,6 +122,28 @@ class RestarterBundleTest {
   }
 
   @Test
+  void singleNodeWithBackupsGetsRestarterOnlyForItsJobs() {
+    String spec = """
+        nodePools: {kafka: {replicas: 1, storage: {size: 9Gi, volumes: 2}}}
+        backup: {repository: "nfs:nas.example.net:/kafka", whenLost: restore}
+        """;
+    Map<String, String> files = compile(spec + ON);
+
+    assertEquals(
+        List.of(
+            "[persistentvolumeclaims] [data-0-kafka-0, data-1-kafka-0] [get]",
+            "[cronjobs] [] [get]",
+            "[jobs] [] [list, delete]"),
+        parse(files, "kafka-restarter-role.yaml").itemsAt("rules").stream()
+            .map(rule -> rule.textsAt("resources") + " " + rule.textsAt("resourceNames") + " "
+                + rule.textsAt("verbs"))
+            .toList());
+    assertEquals("kafka-recover", valueAt(files, "kafka-recover-cronjob.yaml", "metadata", "name"));
+    assertEquals(
+        valueAt(compile(spec), "kafka-statefulset.yaml"), valueAt(files, "kafka-statefulset.yaml"));
+  }
+
+  @Test
   void clusterWithoutBudgetKeepsRollingUpdateWithNote() {
     Map<String, String> files = compile(POOLS + ON + "podDisruptionBudget: none");
 

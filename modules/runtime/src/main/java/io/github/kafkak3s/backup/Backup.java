@@ -113,23 +113,7 @@ final class Backup {
     PartitionCapture capture = new PartitionCapture(admin, settings, ledger, disks);
     Manifest manifest = capture.run();
     Instant point = Snapshot.restorePointOf(capture.time());
-    TopicContinuity continuity = new TopicContinuity(previous.child("topic"), settings.retention());
-    for (String name : ledger.entriesBelow(RestoredTopic.key("")).keySet()) {
-      RestoredTopic.find(ledger, name)
-          .filter(RestoredTopic::isDone)
-          .ifPresent(entry -> continuity.addRestoredTopic(name, entry));
-    }
-    ledger.entriesBelow(BackupLedger.topicKey("")).forEach((topic, expiry) -> {
-      if (expiry.equals(BackupLedger.NEVER_EXPIRES) && manifest.topic(topic).isEmpty()) {
-        continuity.addVanishedTopic(topic);
-      }
-    });
-    continuity
-        .compare(
-            manifest,
-            point,
-            id -> ledger.get(RestoreProgress.RELEASED_TOPIC_PREFIX + id).isPresent())
-        .forEach(report::addWarning);
+    TopicContinuity continuity = compareWithPrevious(manifest, point, previous);
     continuity.gaps().forEach(gap -> labels.add(Snapshot.GAP_LABEL + "=" + gap));
     for (Disk disk : disks) {
       Path file = Files.createDirectories(disk.linksDirectory()).resolve(Manifest.FILE);
@@ -147,6 +131,33 @@ final class Backup {
     state.write(stateFile);
     recordTopics(manifest);
     reportOmissions(capture, damage);
+  }
+
+  /** Finds the records that only earlier backups have, and marks their topics in the manifest. */
+  private TopicContinuity compareWithPrevious(
+      Manifest manifest, Instant point, PropertyTree previous) {
+    TopicContinuity continuity = new TopicContinuity(previous.child("topic"), settings.retention());
+    for (String name : ledger.entriesBelow(RestoredTopic.key("")).keySet()) {
+      RestoredTopic entry = RestoredTopic.find(ledger, name).orElseThrow();
+      if (entry.isDone()) {
+        continuity.addRestoredTopic(name, entry);
+      } else {
+        manifest.topic(name).ifPresent(topic -> continuity.addUnfinishedTopic(topic, entry));
+      }
+    }
+    ledger.entriesBelow(BackupLedger.topicKey("")).forEach((topic, expiry) -> {
+      if (expiry.equals(BackupLedger.NEVER_EXPIRES) && manifest.topic(topic).isEmpty()) {
+        continuity.addVanishedTopic(topic);
+        manifest.addVanishedTopic(topic);
+      }
+    });
+    continuity
+        .compare(
+            manifest,
+            point,
+            id -> ledger.get(RestoreProgress.RELEASED_TOPIC_PREFIX + id).isPresent())
+        .forEach(report::addWarning);
+    return continuity;
   }
 
   /**

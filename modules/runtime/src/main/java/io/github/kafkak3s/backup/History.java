@@ -74,7 +74,7 @@ final class History {
   Optional<Snapshot> findPredecessor(String repository)
       throws IOException, ExecutionException, InterruptedException {
     Optional<Snapshot> predecessor = Optional.empty();
-    if (adoptedHistories(repository).isEmpty()) {
+    if (!hasAdopted(repository)) {
       predecessor = searchRepository(repository);
     }
     writeIfChanged(
@@ -91,7 +91,7 @@ final class History {
       throws IOException, ExecutionException, InterruptedException {
     settings.requirePastStartOver();
     List<Snapshot> all = restic.listSnapshots();
-    new RestoreProgress(ledger, settings).inheritCompletedRestores(all);
+    skipLeftoverRestores(repository, all);
     Optional<Snapshot> candidate = findCandidate(all, settings);
     if (candidate.isEmpty()) {
       return candidate;
@@ -110,7 +110,7 @@ final class History {
     }
     // Another Job may have made a backup or finished a restore while the repository was being read.
     ledger.refresh(admin);
-    if (!adoptedHistories(repository).isEmpty()) {
+    if (hasAdopted(repository)) {
       return Optional.empty();
     }
     report.put("lastRestorePoint", newest.restorePoint());
@@ -169,6 +169,22 @@ final class History {
     writeIfChanged(ADOPTED_PREFIX + repository + "/" + history, "true");
     writeIfChanged(BackupLedger.HISTORY_KEY, BackupLedger.OWN_HISTORY);
     report.put("verdict", BackupLedger.OWN_HISTORY);
+  }
+
+  boolean hasAdopted(String repository) {
+    return !adoptedHistories(repository).isEmpty();
+  }
+
+  /**
+   * Skips the {@link LeftoverRestores}. In an adopted repository, new markers are the cluster's
+   * own.
+   */
+  void skipLeftoverRestores(String repository, List<Snapshot> all)
+      throws ExecutionException, InterruptedException {
+    ledger.refresh(admin); // The ledger must be at least as new as the snapshots.
+    if (!hasAdopted(repository)) {
+      new RestoreProgress(ledger, settings).skip(LeftoverRestores.find(all, settings));
+    }
   }
 
   Set<String> adoptedHistories(String repository) {

@@ -4,16 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Prunes and verifies the repository. */
 final class Maintenance {
-  /**
-   * The tag of the marker snapshots that record which part of the data was verified last. A
-   * marker's host name is the cluster's tag.
-   */
-  static final String MARKER_TAG = "kafka-k3s-verified";
-
+  /** The label of a marker with the part of the data that was verified. */
   private static final String PART_LABEL = "part";
 
   private final Restic restic;
@@ -34,7 +28,9 @@ final class Maintenance {
     Expiry expiry = new Expiry(snapshots, settings);
     List<String> obsolete = new ArrayList<>();
     expiry.expiredSnapshots().forEach(snapshot -> obsolete.add(snapshot.id()));
-    markers(snapshots).stream().skip(1).forEach(marker -> obsolete.add(marker.id()));
+    // Pruning is suspended while kafka.yaml has a restore, so no restore needs its marker any more.
+    Snapshot.markers(snapshots, settings.clusterTag()).forEach(marker -> obsolete.add(marker.id()));
+    lastVerification(snapshots).ifPresent(marker -> obsolete.remove(marker.id()));
     restic.forgetAndPrune(obsolete);
     if (!expiry.pinnedPoints().isEmpty()) {
       report.addWarning(
@@ -52,8 +48,7 @@ final class Maintenance {
   String verify() throws IOException, InterruptedException {
     restic.requireRepository();
     int parts = settings.verifyDays();
-    int previous = markers(restic.listSnapshots()).stream()
-        .findFirst()
+    int previous = lastVerification(restic.listSnapshots())
         .flatMap(marker -> marker.label(PART_LABEL))
         .map(Integer::parseInt)
         .orElse(0);
@@ -67,13 +62,13 @@ final class Maintenance {
               + " it as mvn kafka-k3s:explain -Dpage=backup describes. restic reports: "
               + errors.get());
     }
-    restic.saveMarker(settings.clusterTag(), MARKER_TAG + "," + PART_LABEL + "=" + part);
+    restic.saveMarker(PART_LABEL + "=" + part);
     return "Part " + part + " of " + parts + " of the data was read, and no errors were found.";
   }
 
-  private List<Snapshot> markers(List<Snapshot> snapshots) {
-    return snapshots.stream()
-        .filter(each -> each.isMarker() && each.broker().equals(settings.clusterTag()))
-        .collect(Collectors.toList());
+  private Optional<Snapshot> lastVerification(List<Snapshot> snapshots) {
+    return Snapshot.markers(snapshots, settings.clusterTag()).stream()
+        .filter(marker -> marker.label(PART_LABEL).isPresent())
+        .findFirst();
   }
 }

@@ -70,6 +70,15 @@ final class Manifest {
     return names;
   }
 
+  /** Returns the declared topics that had vanished, so that only earlier backups have them. */
+  Set<String> vanishedTopics() {
+    return tree.child("vanished").childNames();
+  }
+
+  void addVanishedTopic(String name) {
+    tree.child("vanished").put(name, true);
+  }
+
   Optional<Topic> topic(String name) {
     PropertyTree topic = tree.child("topic").child(name);
     return topic.has("id") ? Optional.of(new Topic(topic)) : Optional.empty();

@@ -120,16 +120,25 @@ final class Restic {
     return executeWithLock(arguments).requireSuccess();
   }
 
-  /** Saves a snapshot that has only a host name and tags, which are separated by commas. */
-  void saveMarker(String host, String tags) throws IOException, InterruptedException {
-    Path file = Files.writeString(Files.createTempFile("marker", ""), tags);
-    try {
-      executeWithLock(
-              List.of("backup", "--force", "--host=" + host, "--tag=" + tags, file.toString()))
-          .requireSuccess();
-    } finally {
-      Files.delete(file);
-    }
+  /** Saves a {@link Snapshot#markers marker} with labels, which are separated by commas. */
+  void saveMarker(String labels) throws IOException, InterruptedException {
+    executeWithLock(markerArguments(labels)).requireSuccess();
+  }
+
+  /** Saves a marker, but fails instead of waiting for a lock or for the storage. */
+  void saveMarkerWithoutWaiting(String labels) throws IOException, InterruptedException {
+    execute(markerArguments(labels), CONNECT_TIMEOUT).requireSuccess();
+  }
+
+  private List<String> markerArguments(String labels) {
+    // restic refuses to save nothing.
+    return List.of(
+        "backup",
+        "--force",
+        "--host=" + settings.ownClusterTag(),
+        "--tag=" + Snapshot.MARKER_TAG + "," + labels,
+        "--stdin-from-command",
+        "echo");
   }
 
   /** Returns the snapshots of all clusters in the repository, newest first. */

@@ -67,10 +67,14 @@ final class Restore {
     report.reopen();
     String repository = restic.requireRepository();
     List<Snapshot> snapshots = restic.listSnapshots();
-    progress.inheritCompletedRestores(snapshots);
+    History history = new History(admin, settings, ledger, restic, report);
+    history.skipLeftoverRestores(repository, snapshots);
     if (progress.isComplete()) {
       report.markSucceeded(ALREADY_RUN);
       return;
+    }
+    if (history.hasAdopted(repository)) {
+      LeftoverRestores.markStarted(snapshots, settings, restic, report);
     }
     RecentBackups backups = findBackups(snapshots);
     Requests.awaitBrokers(admin, settings, Requests.BROKER_TIMEOUT, report);
@@ -92,9 +96,8 @@ final class Restore {
     warnAboutMoment(plan, backups);
     requireSuccess(backups);
     if (restoresAll) {
-      new History(admin, settings, ledger, restic, report)
-          .adopt(repository, plan.moment().history());
-      recordBackedUpTopics();
+      recordBackedUpTopics(backups.manifest(plan.moment()).orElseThrow());
+      history.adopt(repository, plan.moment().history());
     }
     progress.markComplete();
     report.markSucceeded(
@@ -103,9 +106,16 @@ final class Restore {
             : "The restore is complete.");
   }
 
-  /** Keeps the provisioner from recreating a topic that vanishes before the next backup. */
-  private void recordBackedUpTopics() throws ExecutionException, InterruptedException {
+  /**
+   * Keeps the provisioner from recreating a topic that had vanished from the lost cluster, or
+   * vanishes before the next backup.
+   */
+  private void recordBackedUpTopics(Manifest manifest)
+      throws ExecutionException, InterruptedException {
     Map<String, String> entries = new HashMap<>();
+    manifest
+        .vanishedTopics()
+        .forEach(name -> entries.put(BackupLedger.topicKey(name), BackupLedger.NEVER_EXPIRES));
     String expiry = Instant.now().plus(RecentBackups.MAX_AGE).toString();
     outcomes.keySet().stream()
         .filter(topic -> outcomes.get(topic) != Outcome.SKIPPED)

@@ -5,7 +5,6 @@ import io.github.kafkak3s.provision.BackupLedger;
 import io.github.kafkak3s.provision.RestoredTopic;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,15 +53,10 @@ final class RestoreProgress {
     return ids;
   }
 
-  /** Copies the completed restores from the cluster's snapshots, which outlive the ledger. */
-  void inheritCompletedRestores(List<Snapshot> all)
-      throws ExecutionException, InterruptedException {
+  /** Records that restores of a lost cluster must not run again. */
+  void skip(Set<String> restoreIds) throws ExecutionException, InterruptedException {
     Map<String, String> entries = new HashMap<>();
-    for (Snapshot snapshot : Snapshot.withTag(all, settings.ownClusterTag())) {
-      snapshot
-          .labels(Snapshot.RESTORED_LABEL)
-          .forEach(id -> entries.put(BackupLedger.restoreKey(id), DONE));
-    }
+    restoreIds.forEach(id -> entries.put(BackupLedger.restoreKey(id), DONE));
     entries.keySet().removeIf(key -> ledger.get(key).isPresent());
     ledger.write(entries);
   }

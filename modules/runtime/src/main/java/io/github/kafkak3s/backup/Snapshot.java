@@ -23,11 +23,14 @@ final class Snapshot {
   /** A label with the id of an earlier cluster whose topics were restored, or have survived. */
   static final String CONTINUES_LABEL = "continues";
 
-  /** A label with the id of a restore that the cluster has completed. */
+  /** A label with the id of a restore that the cluster has completed, or on a marker, started. */
   static final String RESTORED_LABEL = "restored";
 
   /** A label with the last restore point of records that are now offline or lost. */
   static final String GAP_LABEL = "gap";
+
+  /** The tag of all markers. Its name is a stored format. */
+  static final String MARKER_TAG = "kafka-k3s-verified";
 
   private final String id;
   private final Instant time;
@@ -73,6 +76,16 @@ final class Snapshot {
   static List<Snapshot> withTag(List<Snapshot> snapshots, String clusterTag) {
     return snapshots.stream()
         .filter(snapshot -> snapshot.clusterTag.equals(clusterTag))
+        .collect(Collectors.toList());
+  }
+
+  /**
+   * Returns a cluster's markers: snapshots without records, whose labels record a verification or
+   * the start of a restore. A marker's host name is the cluster's tag.
+   */
+  static List<Snapshot> markers(List<Snapshot> snapshots, String clusterTag) {
+    return snapshots.stream()
+        .filter(snapshot -> snapshot.isMarker() && snapshot.broker.equals(clusterTag))
         .collect(Collectors.toList());
   }
 
@@ -172,9 +185,9 @@ final class Snapshot {
     return label(HISTORY_LABEL).orElse("");
   }
 
-  /** Returns whether this snapshot only records the progress of verification. */
+  /** Returns whether this snapshot is one of the {@link #markers}. */
   boolean isMarker() {
-    return clusterTag.equals(Maintenance.MARKER_TAG);
+    return clusterTag.equals(MARKER_TAG);
   }
 
   String manifestPath() {

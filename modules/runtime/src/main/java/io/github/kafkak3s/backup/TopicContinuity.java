@@ -65,6 +65,14 @@ final class TopicContinuity {
     }
   }
 
+  /** Counts a topic that a restore has not finished as a gap, because it may lack partitions. */
+  void addUnfinishedTopic(Manifest.Topic topic, RestoredTopic unfinished) {
+    if (unfinished.topicId().map(topic.id()::equals).orElse(true)) {
+      topic.setLastIntactRestorePoint(unfinished.moment());
+      gaps.add(unfinished.moment().toString());
+    }
+  }
+
   /** Counts a declared topic that has vanished as a gap. Call this before {@link #compare}. */
   void addVanishedTopic(String name) {
     PropertyTree known = before.child(name);

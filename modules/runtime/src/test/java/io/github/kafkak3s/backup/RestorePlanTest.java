@@ -181,7 +181,7 @@ class RestorePlanTest {
   @Test
   void suggestsOldestRestorePointOrOtherClusters() {
     backUpAsFirstRelease(10, "a", "shop/old", "id", 0);
-    addSnapshot(12, "shop/old", Maintenance.MARKER_TAG + ",part=1");
+    addSnapshot(12, "shop/old", Snapshot.MARKER_TAG + ",part=1");
     assertRefused("Set restore.from to one of [shop/old].", () -> plan(20));
     backUp(20, "a", 0);
     backUp(30, "a", 0);

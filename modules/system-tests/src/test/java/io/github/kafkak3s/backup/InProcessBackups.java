@@ -180,6 +180,11 @@ final class InProcessBackups implements AutoCloseable {
 
   /** Runs a command of the previous release through broker 0, and asserts that it succeeds. */
   void runPreviousRelease(String command, String... overrides) throws Exception {
+    startPreviousRelease(command, overrides).awaitExit(0);
+  }
+
+  BackupCluster.ChildProcess startPreviousRelease(String command, String... overrides)
+      throws Exception {
     Path pod = Files.createTempDirectory(nodes.workingDirectory(), "pod");
     writeSettings(pod, overrides);
     List<Path> classpath =
@@ -199,8 +204,7 @@ final class InProcessBackups implements AutoCloseable {
         "kafka-0",
         logs.getParent() + "=" + logs);
     Path log = pod.resolve("output.log");
-    new BackupCluster.ChildProcess(nodes.machine().launch(java, pod, Map.of(), log), log)
-        .awaitExit(0);
+    return new BackupCluster.ChildProcess(nodes.machine().launch(java, pod, Map.of(), log), log);
   }
 
   private void writeSettings(Path pod, String... overrides) throws IOException {

@@ -6,6 +6,7 @@ import static io.github.kafkak3s.backup.InProcessBackups.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.provision.BackupLedger;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.condition.OS;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostClusterTest {
   private static final int RECORDS = 3;
+  private static final Map<String, String> UNLIMITED_SIZE = Map.of("retention.bytes", "-1");
   private static final TopicPartition AUDIT = new TopicPartition("audit", 0);
   private static final TopicPartition INPUT = new TopicPartition("in", 0);
 
@@ -293,6 +296,108 @@ class LostClusterTest {
     assertEquals("-1", cluster.topicConfig("in.copy").get("retention.bytes"));
   }
 
+  @Test
+  @Order(12)
+  void failedLeftoverRestoreRunsAgainOnlyIfItNamesTheLatestBackup() throws Exception {
+    startAgainWithOrders();
+    String[] outdated = {
+      "restore/id=outdated", "restore/topic/orders=orders", "restore/before=" + Instant.now()
+    };
+    assertRefused("A topic orders exists", () -> cluster.restore(outdated));
+    cluster.write(new TopicPartition("orders", 0), List.of("later"));
+    cluster.backUp(0);
+    String[] latest = {"restore/id=latest", "restore/before=" + Instant.now()};
+    cluster.restore(latest);
+    loseCluster();
+
+    assertContains("has already run", cluster.restore(outdated));
+    cluster.restore(latest);
+
+    assertEquals(RECORDS + 1, cluster.read("orders", 0).size());
+  }
+
+  @Test
+  @Order(13)
+  void topicThatHadVanishedStaysGuardedAfterLoss() throws Exception {
+    String key = BackupLedger.topicKey("vanished");
+    readLedger().write(key, BackupLedger.NEVER_EXPIRES);
+    cluster.backUp(0);
+    loseCluster();
+
+    cluster.run(0, "recover");
+
+    assertEquals(Optional.of(BackupLedger.NEVER_EXPIRES), readLedger().get(key));
+  }
+
+  @Test
+  @Order(14)
+  void backupOfHalfRestoredTopicDoesNotReplaceItsSource() throws Exception {
+    startAgainWithOrders();
+    String[] restore = {
+      "restore/id=half", "restore/topic/orders=orders", "restore/before=" + Instant.now()
+    };
+    Path logs = cluster.disk(0).logDirectory();
+    long room = 2 * Files.size(logs.resolve("orders-0/00000000000000000000.log"));
+    cluster.deleteTopics("orders");
+    Disk small =
+        new Disk(logs.getParent(), logs, () -> Files.exists(logs.resolve("orders-0")) ? 0 : room);
+    assertRefused("no room", () -> cluster.restoreThrough(small, line -> {}, restore));
+
+    cluster.backUp(0);
+    cluster.run(0, "prune", "keepHours=0");
+    cluster.restore(restore);
+
+    assertEquals(records(RECORDS), cluster.read("orders", 1));
+    cluster.backUp(0);
+    cluster.run(0, "prune", "keepHours=0");
+    assertEquals("", cluster.reportField("warnings"));
+  }
+
+  @Test
+  @Order(15)
+  void finishesRestoreThatPreviousReleaseLeftUnfinished() throws Exception {
+    String[] restore = {
+      "restore/id=upgraded", "restore/topic/orders=resumed", "restore/before=" + Instant.now()
+    };
+    BackupCluster.ChildProcess job = cluster.startPreviousRelease("restore", restore);
+    while (!cluster.topicNames().contains("resumed")) {
+      assertTrue(job.process().isAlive());
+    }
+    job.process().destroyForcibly().waitFor();
+    assumeTrue(
+        readLedger().get("v1/restore/upgraded/resumed").equals(Optional.of("creating")),
+        "the Job finished before it was killed");
+
+    cluster.restore(restore);
+
+    assertEquals("restored 6 6", cluster.tableRow("resumed"));
+    assertEquals(UNLIMITED_SIZE, cluster.topicConfig("resumed"));
+  }
+
+  @Test
+  @Order(16)
+  void restoresFromRepositoryThatRejectsTheMarker() throws Exception {
+    Path readOnly = Files.writeString(cluster.repository("read-only-restic"), """
+        #!/bin/sh
+        [ "$3" != backup ] && exec '%s' "$@"
+        """.formatted(
+            cluster.settings().resticExecutable()));
+    assertTrue(readOnly.toFile().setExecutable(true));
+
+    assertContains(
+        "could not be recorded",
+        cluster.restore("restic=" + readOnly, "restore/topic/orders=unmarked"));
+
+    assertEquals(records(RECORDS), cluster.read("unmarked", 0));
+  }
+
+  private static void startAgainWithOrders() throws Exception {
+    loseCluster();
+    Disk.deleteRecursively(cluster.repository("repository"));
+    cluster.createTopic(new NewTopic("orders", 2, (short) 1).configs(UNLIMITED_SIZE), RECORDS);
+    cluster.backUp(0);
+  }
+
   private static void commitInput(long offset) throws Exception {
     Requests.retry(() -> new Groups(cluster.admin())
         .commit(Map.of("copier", Map.of(INPUT, new OffsetAndMetadata(offset)))));
@@ -304,9 +409,13 @@ class LostClusterTest {
   }
 
   private static String verdictInLedger() throws Exception {
+    return readLedger().get(BackupLedger.HISTORY_KEY).orElse("none");
+  }
+
+  private static BackupLedger readLedger() throws Exception {
     BackupLedger ledger = new BackupLedger(cluster.settings().clientConfig());
     ledger.refresh(cluster.admin());
-    return ledger.get(BackupLedger.HISTORY_KEY).orElse("none");
+    return ledger;
   }
 
   /** Returns text that restic cannot compress much, so that it fills most of a pack file. */

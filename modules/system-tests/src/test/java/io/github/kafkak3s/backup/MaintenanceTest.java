@@ -64,6 +64,7 @@ class MaintenanceTest {
     restic.backup(
         "kafka-0", List.of("history=own", "continues=lost"), now, Optional.empty(), List.of(data));
     assertContains("Part 1 of 2", maintenance.verify());
+    restic.saveMarker("restored=removed");
     assertContains("Part 2 of 2", maintenance.verify());
 
     maintenance.prune();

@@ -24,6 +24,7 @@ final class EmbeddedBroker {
       log.initial.task.delay.ms=0
       offsets.topic.num.partitions=1
       broker.heartbeat.interval.ms=200
+      leader.imbalance.check.interval.seconds=1
       controller.quorum.append.linger.ms=0
       metadata.max.idle.interval.ms=0
       num.network.threads=1

@@ -61,6 +61,10 @@ final class Invariants {
     recordLoss();
   }
 
+  boolean awaitsRecovery() {
+    return !awaitingRecovery.isEmpty();
+  }
+
   /** Records that the user has chosen the contents of a topic, and expects no other records. */
   void abandonLostRecordsOf(String topic) {
     lost.removeIf(record -> record.topic().equals(topic));

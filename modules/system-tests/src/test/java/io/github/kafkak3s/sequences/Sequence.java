@@ -42,7 +42,13 @@ final class Sequence {
   private final List<Event> startedEvents = new ArrayList<>();
   private final Set<String> followedAdvice = new HashSet<>();
 
-  /** The restores that have succeeded. If they run again, they are not a choice of the user. */
+  /** The restores that have run while no recovery was due, successfully or not. */
+  private final Set<Restore> startedRestores = new HashSet<>();
+
+  /**
+   * The restores that have succeeded or outlived their cluster. If they run again, they are not a
+   * choice of the user.
+   */
   private final Set<Restore> completedRestores = new HashSet<>();
 
   private Declaration deployed = Declaration.INITIAL;
@@ -147,18 +153,15 @@ final class Sequence {
 
   private void loseDisk() throws Exception {
     cluster.restartBroker(1);
-    // The lost partitions get a leader only if the broker restarts after it has recreated them.
-    Violation.await("the leaders of the lost partitions", () -> {
-      Thread.sleep(1_000);
-      cluster.restartBroker();
-      return cluster.clients().hasAllLeaders();
-    });
+    // Kafka elects these leaders only at its next check for preferred leaders.
+    Violation.await("the leaders of the lost partitions", cluster.clients()::hasAllLeaders);
     invariants.recordLoss();
   }
 
   private void loseAllDisks() throws Exception {
     cluster.restartBroker(0, 1);
     invariants.recordLossOfAllDisks();
+    completedRestores.addAll(startedRestores);
   }
 
   private void commitIfKeptForever(Declaration declaration) throws Exception {
@@ -209,6 +212,9 @@ final class Sequence {
 
   private JobResult runJobs() throws Exception {
     cluster.runCheckJob();
+    if (!invariants.awaitsRecovery() && !storage.isHidden()) {
+      deployed.restore().ifPresent(startedRestores::add);
+    }
     JobResult result = restore(cluster::runRestoreJob);
     if (deployed.restore().isPresent()
         && !completedRestores.contains(deployed.restore().get())) {

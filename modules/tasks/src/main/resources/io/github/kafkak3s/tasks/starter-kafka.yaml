@@ -27,7 +27,7 @@ spec:
       #   limits: {memory: 1Gi}
 
   # A change restarts one pod at a time, and waits while another pod is not ready. For this, a small pod may evict and delete the
-  # Kafka pods through the Kubernetes API. A cluster with a single pod gets no restarter.
+  # Kafka pods through the Kubernetes API. A cluster with a single pod gets a restarter only with backups, to delete stuck Jobs.
   restarter: true
 
   # The API server rejects what would stop the cluster or delete its records: fewer pods after git revert, kubectl scale, the

@@ -103,6 +103,17 @@ public record Cluster(
   }
 
   /**
+   * Returns whether the restarter deletes backup Jobs that cannot start, even if it replaces no
+   * pods.
+   */
+  public boolean restarterDeletesStuckJobs() {
+    return spec().value(KafkaSpec.RESTARTER)
+        && backup().filter(Backup::isScheduled).isPresent()
+        && !defaults.keepsReleasedJar(BundledProgram.BACKUP)
+        && !defaults.keepsReleasedJar(BundledProgram.RESTARTER);
+  }
+
+  /**
    * Returns whether the bundle contains a Namespace object. With the current defaults, the system
    * namespaces {@code default} and {@code kube-*} are never included.
    */

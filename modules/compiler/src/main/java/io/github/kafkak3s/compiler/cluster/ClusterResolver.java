@@ -133,8 +133,9 @@ public final class ClusterResolver {
     if (spec.value(KafkaSpec.RESTARTER)
         && !cluster.hasRestarter()
         && cluster.nodes().size() > 1) {
-      notes.add("spec.restarter has no effect, because the cluster has no PodDisruptionBudget. "
-          + "Kubernetes restarts the pods of each node pool independently of the other pools");
+      notes.add(
+          "spec.restarter has no effect on updates, because the cluster has no PodDisruptionBudget. "
+              + "Kubernetes restarts the pods of each node pool independently of the other pools");
     }
     return Optional.of(cluster);
   }

@@ -81,15 +81,16 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   /**
-   * Adds the recovery CronJob under a hashed name. A Job keeps the template that it was created
-   * with, and blocks later runs. A commit that fixes the template therefore has to replace the
-   * CronJob, whose deletion also deletes that Job.
+   * Adds the recovery CronJob. A Job keeps the template that it was created with, and blocks later
+   * runs. Without the restarter, the CronJob therefore gets a hashed name, so that a commit that
+   * fixes the template deletes the CronJob together with that Job.
    */
   private void addRecoverCronJob(
       HasMetadata cronJob,
       Consumer<HasMetadata> add,
       Function<HasMetadata, String> addWithHashedName) {
     if (keepsReleasedJobs()
+        || cluster.restarterDeletesStuckJobs()
         || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
       add.accept(cronJob);
     } else {
@@ -202,6 +203,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     if (!keepsReleasedJobs()) {
       // An overlay can change the immutable template without changing the hash in the Job's name.
       metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
+      metadata.getLabels().putAll(jobLabels());
     }
     return new GenericObject("batch/v1", "Job", metadata, job);
   }
@@ -211,12 +213,15 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "backoffLimit",
         retries,
         "template",
-        PodTemplateRenderer.createPodTemplate(
-            Labels.helperPodLabels(cluster, Labels.BACKUP_LABEL), Map.of(), pod));
+        PodTemplateRenderer.createPodTemplate(jobLabels(), Map.of(), pod));
   }
 
   private HasMetadata renderCronJob(
       String name, String schedule, boolean isSuspended, Map<String, Object> job) {
+    Map<String, Object> template = Json.object("spec", job);
+    if (!keepsReleasedJobs()) {
+      template.put("metadata", Map.of("labels", jobLabels()));
+    }
     Map<String, Object> spec = Json.object(
         "schedule",
         schedule,
@@ -230,7 +235,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "successfulJobsHistoryLimit",
         1,
         "jobTemplate",
-        Map.of("spec", job));
+        template);
     return new GenericObject("batch/v1", "CronJob", Labels.createMetadata(cluster, name), spec);
   }
 
@@ -250,6 +255,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "PrometheusRule",
         Labels.createMetadata(cluster, cluster.name() + "-backup"),
         GenericObject.parseSpec(rules));
+  }
+
+  private Map<String, String> jobLabels() {
+    return Labels.helperPodLabels(cluster, Labels.BACKUP_LABEL);
   }
 
   private boolean keepsReleasedJobs() {

@@ -104,7 +104,7 @@ public final class Renderer {
       }
       addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), set);
     }
-    if (cluster.hasRestarter()) {
+    if (cluster.hasRestarter() || cluster.restarterDeletesStuckJobs()) {
       addJar(Component.RESTARTER, BundledProgram.RESTARTER);
       new RestarterRenderer(cluster, rollouts)
           .render()

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -11,18 +12,21 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Renders the restarter, which replaces the outdated pods of the StatefulSets by eviction.
+ * Renders the restarter, which replaces the outdated pods of the StatefulSets by eviction, and
+ * deletes backup Jobs that cannot start.
  *
  * <p>Its pod template contains a hash of each StatefulSet, and its pod becomes ready when the
  * update has finished. The Deployment's rollout therefore covers the whole update, which Argo CD,
  * Flux and kubectl cannot follow on an {@code OnDelete} StatefulSet.
  *
- * @param rollouts the hash of each patched StatefulSet, by name
+ * @param rollouts the hash of each patched StatefulSet that the restarter updates, by name
  */
 record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
   private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
@@ -49,16 +53,38 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
   }
 
   private HasMetadata renderRole() {
-    List<String> sets = cluster.pools().stream().map(Pool::objectName).toList();
-    List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
-    return renderRbacObject(
-        "Role",
-        Map.of(
-            "rules",
-            List.of(
-                renderRule("apps", "statefulsets", sets, "get"),
-                renderRule("", "pods", pods, "get", "delete"),
-                renderRule("", "pods/eviction", pods, "create"))));
+    List<Map<String, Object>> rules = new ArrayList<>();
+    if (cluster.hasRestarter()) {
+      List<String> sets = cluster.pools().stream().map(Pool::objectName).toList();
+      List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
+      rules.add(renderRule("apps", "statefulsets", sets, "get"));
+      rules.add(renderRule("", "pods", pods, "get", "delete"));
+      rules.add(renderRule("", "pods/eviction", pods, "create"));
+    }
+    if (cluster.restarterDeletesStuckJobs()) {
+      rules.add(renderRule("", "persistentvolumeclaims", brokerPvcs(), "get"));
+      // A CronJob generates the names of its Jobs, and may itself be left from an earlier commit.
+      rules.add(renderBatchRule("cronjobs", "get"));
+      rules.add(renderBatchRule("jobs", "list", "delete"));
+    }
+    return renderRbacObject("Role", Map.of("rules", rules));
+  }
+
+  private List<String> brokerPvcs() {
+    List<String> names = new ArrayList<>();
+    for (Pool pool : cluster.pools()) {
+      if (pool.has(Role.BROKER)) {
+        for (String template : pool.storage().pvcTemplateNames()) {
+          pool.nodes().forEach(node -> names.add(template + "-" + node.podName()));
+        }
+      }
+    }
+    return names;
+  }
+
+  private static Map<String, Object> renderBatchRule(String resource, String... verbs) {
+    return Map.of(
+        "apiGroups", List.of("batch"), "resources", List.of(resource), "verbs", List.of(verbs));
   }
 
   private static Map<String, Object> renderRule(
@@ -112,11 +138,19 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
         STATUS_FILE));
     // Restart controllers first, so that an upgraded broker never runs against older controllers.
     container.setArgs(cluster.pools().stream()
+        .filter(pool -> rollouts.containsKey(pool.objectName()))
         .sorted(Comparator.comparing((Pool pool) -> !pool.has(Role.CONTROLLER))
             .thenComparing(pool -> pool.has(Role.BROKER))
             .thenComparing(Pool::name))
         .map(pool -> pool.objectName() + "=" + rollouts.get(pool.objectName()))
         .toList());
+    if (cluster.restarterDeletesStuckJobs()) {
+      String selector =
+          KafkaCluster.CLUSTER_NAME_LABEL + "=" + cluster.name() + "," + Labels.BACKUP_LABEL;
+      container.setEnv(List.of(
+          new EnvVar("JOB_SELECTOR", selector, null),
+          new EnvVar("BROKER_PVCS", String.join(",", brokerPvcs()), null)));
+    }
     container.setVolumeMounts(List.of(
         Volumes.readOnlyMount("program", MountPaths.PROVISIONER_JAR_DIRECTORY),
         Volumes.createMount("tmp", MountPaths.TMP)));

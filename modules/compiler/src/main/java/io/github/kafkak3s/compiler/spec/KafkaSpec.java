@@ -79,8 +79,9 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "false",
       "Whether to deploy the restarter, which replaces one pod at a time across all pools, and only"
           + " while all other pods are ready. Its pod may evict and delete the Kafka pods through"
-          + " the Kubernetes API. Changing this field restarts no pod. It has no effect without a"
-          + " PodDisruptionBudget. See [rolling-updates.md](rolling-updates.md).");
+          + " the Kubernetes API. Changing this field restarts no pod. Updates need a"
+          + " PodDisruptionBudget. With `backup`, it may also delete Jobs that cannot start."
+          + " See [rolling-updates.md](rolling-updates.md).");
   public static final Field<KafkaSpec, Boolean> STOPPED = SECTION_TYPE.optional(
       "stopped",
       ValueTypes.bool(),
