@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Lists the changes of scheduled backups and of a requested restore. */
@@ -27,6 +28,10 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
     for (Subject subject : List.of(Subject.BACKUPS, Subject.RESTORE)) {
       Map<String, String> was = settingsOf(subject, before);
       Map<String, String> now = settingsOf(subject, after);
+      if (hasSameRepository(settingsFile(subject, before), settingsFile(subject, after))) {
+        was.remove("repository");
+        now.remove("repository");
+      }
       if (!was.equals(now)) {
         Action action = Action.of(!was.isEmpty(), !now.isEmpty());
         List<Detail> details = Detail.between(was, now);
@@ -41,6 +46,12 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
       }
     }
     return changes;
+  }
+
+  /** The settings of earlier releases do not name the share, so only its mount path is compared. */
+  private static boolean hasSameRepository(Map<String, String> was, Map<String, String> now) {
+    String key = was.containsKey("share") && now.containsKey("share") ? "share" : "repository";
+    return Objects.equals(was.get(key), now.get(key));
   }
 
   private static List<Detail> describe(Subject subject, Action action, List<Detail> details) {
@@ -95,6 +106,8 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
     switch (key) {
       case "repository", "cluster", "startOver", "whenLost", "restore/before" ->
         settings.put(name, value);
+      // This key sorts after "repository", which for a share is only the mount path.
+      case "share" -> settings.put("repository", value);
       case "keepHours" -> settings.put("keep", formatHours(value));
       case "verifyDays" -> settings.put("verifyWithin", value + "d");
       case "restore/allowPartial" -> settings.putIfAbsent(name, value);
