@@ -242,6 +242,15 @@ final class History {
             ends.remove(partition);
           }
         });
+    // Clients can also write records with old timestamps.
+    Origins.fetch(admin, saved.keySet()).forEach((partition, origin) -> {
+      if (manifest
+          .topic(partition.topic())
+          .orElseThrow()
+          .wasRefilled(partition.partition(), origin)) {
+        ends.remove(partition);
+      }
+    });
     return ends.entrySet().stream().anyMatch(end -> end.getValue() >= saved.get(end.getKey()));
   }
 

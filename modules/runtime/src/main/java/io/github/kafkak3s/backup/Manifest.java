@@ -211,6 +211,15 @@ final class Manifest {
       return tree.child(number).has("origin") ? tree.child(number).getLong("origin") : -1;
     }
 
+    /**
+     * Returns whether a partition was refilled since. Earlier releases recorded no {@link Origins}.
+     */
+    boolean wasRefilled(int number, long currentOrigin) {
+      return tree.child(number).has("origin")
+          && position(number).filter(each -> each.endOffset > 0).isPresent()
+          && Origins.wasRefilled(origin(number), currentOrigin, this);
+    }
+
     void setOrigin(int number, long timestamp) {
       tree.child(number).put("origin", timestamp);
     }

@@ -71,7 +71,7 @@ final class PartitionCapture {
         .topic(partition.topic())
         .orElseThrow()
         .addPosition(partition.partition(), position));
-    Requests.origins(admin, online)
+    Origins.fetch(admin, online)
         .forEach((partition, origin) -> manifest
             .topic(partition.topic())
             .orElseThrow()

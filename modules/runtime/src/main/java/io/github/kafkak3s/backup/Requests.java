@@ -146,23 +146,6 @@ final class Requests {
         admin, partitions, each -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
   }
 
-  /**
-   * Returns the timestamp of the record at offset 0, or -1 if there is none. It changes when a
-   * partition is lost and filled again.
-   */
-  static Map<TopicPartition, Long> origins(Admin admin, Collection<TopicPartition> partitions)
-      throws ExecutionException, InterruptedException {
-    Map<TopicPartition, OffsetSpec> request = new HashMap<>();
-    partitions.forEach(partition -> request.put(partition, OffsetSpec.forTimestamp(0)));
-    Map<TopicPartition, Long> origins = new HashMap<>();
-    if (!request.isEmpty()) {
-      retry(() -> admin.listOffsets(request).all().get())
-          .forEach((partition, first) ->
-              origins.put(partition, first.offset() == 0 ? first.timestamp() : -1));
-    }
-    return origins;
-  }
-
   /** Returns the high watermarks. */
   static Map<TopicPartition, Long> endOffsets(Admin admin, Collection<TopicPartition> partitions)
       throws ExecutionException, InterruptedException {

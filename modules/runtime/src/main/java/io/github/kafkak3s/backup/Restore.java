@@ -16,10 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Restores topics into a running cluster, and compares the result with the backup. Each step is
@@ -204,33 +202,19 @@ final class Restore {
     if (earlier.isEmpty() && !restoresAll) {
       throw topicExists(topic);
     }
-    // The id alone proves nothing, because a topic keeps its id when its disks are lost.
-    List<Long> ends = endOffsetsOf(live);
-    if (earlier
-        .filter(each -> !each.isDone() || EarlierRestore.reaches(ends, each.endOffsets()))
-        .isPresent()) {
-      continueEarlierRestore(topic, earlier.get(), ends.size());
+    LiveTopic contents = new LiveTopic(admin, live);
+    if (earlier.isPresent() && contents.continuesRestore(earlier.get(), topic.backedUpTopic())) {
+      continueEarlierRestore(topic, earlier.get(), live.partitions().size());
       return Optional.of(Outcome.RESTORED);
     }
-    if (restoresAll
-        && id.equals(topic.backedUpTopic().id())
-        && EarlierRestore.reaches(ends, topic.toLedgerEntry().endOffsets())) {
+    if (restoresAll && id.equals(topic.backedUpTopic().id()) && contents.continuesBackup(topic)) {
       report.log("Topic " + topic.name() + " still exists and is left unchanged.");
       return Optional.of(Outcome.KEPT);
     }
-    if (settings.isAutomaticRestore() && ends.stream().allMatch(end -> end == 0)) {
+    if (settings.isAutomaticRestore() && contents.hasNeverHadRecords()) {
       return Optional.empty();
     }
     throw topicExists(topic);
-  }
-
-  private List<Long> endOffsetsOf(TopicDescription topic)
-      throws ExecutionException, InterruptedException {
-    List<TopicPartition> partitions = IntStream.range(0, topic.partitions().size())
-        .mapToObj(number -> new TopicPartition(topic.name(), number))
-        .collect(Collectors.toList());
-    Map<TopicPartition, Long> ends = Requests.retry(() -> Requests.endOffsets(admin, partitions));
-    return partitions.stream().map(ends::get).collect(Collectors.toList());
   }
 
   private void continueEarlierRestore(

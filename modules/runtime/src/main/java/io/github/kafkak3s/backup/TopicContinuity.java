@@ -147,7 +147,8 @@ final class TopicContinuity {
       if (ends.has(key)
           && ends.getLong(key) > 0
           && (position.get().endOffset < ends.getLong(key)
-              || wasRefilled(known.child("origin").getLong(key), topic, number))) {
+              || Origins.wasRefilled(
+                  known.child("origin").getLong(key), topic.origin(number), topic))) {
         known.put("lastIntact", lastOnline.getString(key));
         known.put("noticed", now);
         known.child("lost").child(lastOnline.getString(key)).put(key, ends.getLong(key));
@@ -157,14 +158,6 @@ final class TopicContinuity {
       lastOnline.put(key, now);
     }
     known.put("ends", ends.childNames().stream().mapToLong(ends::getLong).sum());
-  }
-
-  private static boolean wasRefilled(long knownOrigin, Manifest.Topic topic, int number) {
-    // Replicas compact independently, so a record can reappear when the leader changes.
-    if (knownOrigin < 0 && topic.isCompacted()) {
-      return false;
-    }
-    return topic.origin(number) >= 0 && topic.origin(number) != knownOrigin;
   }
 
   /** Returns the last restore points of the partitions that are offline or have lost records. */

@@ -273,7 +273,7 @@ final class TopicLoader {
     entries
         .keySet()
         .removeIf(topic -> pending.getOrDefault(topic, 0) < topic.partitions().size());
-    Map<TopicPartition, Long> origins = Requests.origins(
+    Map<TopicPartition, Long> origins = Origins.fetch(
         admin,
         entries.keySet().stream()
             .flatMap(topic -> topic.partitions().stream())

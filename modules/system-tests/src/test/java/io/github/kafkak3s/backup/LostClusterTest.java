@@ -391,6 +391,25 @@ class LostClusterTest {
     assertEquals(records(RECORDS), cluster.read("unmarked", 0));
   }
 
+  @Test
+  @Order(17)
+  void partitionsRefilledWithOldTimestampsDoNotCountAsSurvivors() throws Exception {
+    startAgainWithOrders();
+    cluster.broker(0).stop();
+    for (String partition : List.of(BackupLedger.TOPIC + "-0", "orders-0", "orders-1")) {
+      Disk.deleteRecursively(cluster.disk(0).logDirectory().resolve(partition));
+    }
+    cluster.broker(0).start().awaitLog("Kafka Server started");
+    for (int partition = 0; partition < 2; partition++) {
+      cluster.write(
+          new TopicPartition("orders", partition),
+          records(RECORDS),
+          Instant.now().minusSeconds(3_600));
+    }
+
+    assertContains("A topic orders exists", cluster.run(2, "recover"));
+  }
+
   private static void startAgainWithOrders() throws Exception {
     loseCluster();
     Disk.deleteRecursively(cluster.repository("repository"));
