@@ -213,6 +213,8 @@ public class GrowthAllReleasesTest {
       client.awaitQuorum(5, 5);
       program.join();
 
+      cluster.switchKafkaYaml(yaml(release, 5) + "  drain: [kafka-3, kafka-4]\n");
+      cluster.runProvisioner();
       cluster.switchKafkaYaml(yaml(release, 3));
       cluster.node("kafka-3").stop();
       cluster.node("kafka-4").stop();
