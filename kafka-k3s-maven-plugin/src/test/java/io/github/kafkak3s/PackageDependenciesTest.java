@@ -1,5 +1,6 @@
 package io.github.kafkak3s;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -64,6 +65,7 @@ class PackageDependenciesTest {
           ROOT_PACKAGE_PREFIX + "brokers.local.child..",
           ROOT_PACKAGE_PREFIX + "provision..",
           ROOT_PACKAGE_PREFIX + "backup..",
+          ROOT_PACKAGE_PREFIX + "program..",
           ROOT_PACKAGE_PREFIX + "node..",
           ROOT_PACKAGE_PREFIX + "inspect..",
           ROOT_PACKAGE_PREFIX + "forward..")
@@ -94,7 +96,25 @@ class PackageDependenciesTest {
           ROOT_PACKAGE_PREFIX + "provision..",
           ROOT_PACKAGE_PREFIX + "program..",
           "org.apache.kafka..",
-          "java..");
+          "java..",
+          "javax..");
+
+  @ArchTest
+  static final ArchRule sharedRuntimeCodeUsesNoProgram = noClasses()
+      .that()
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "program..")
+      .should()
+      .dependOnClassesThat()
+      .resideOutsideOfPackages(ROOT_PACKAGE_PREFIX + "program..", "org.apache.kafka..", "java..");
+
+  @ArchTest
+  static final ArchRule runtimePackagesHaveNoCycles = slices()
+      .matching(ROOT_PACKAGE_PREFIX + "(**)")
+      .that(describe(
+          "belong to the runtime",
+          slice -> slice.getNamePart(1).matches("(program|provision|backup)(\\..+)?")))
+      .should()
+      .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule backupProgramUsesOnlyLibrariesOfKafkaImage = noClasses()
@@ -104,7 +124,6 @@ class PackageDependenciesTest {
       .dependOnClassesThat()
       .resideOutsideOfPackages(
           ROOT_PACKAGE_PREFIX + "backup..",
-          ROOT_PACKAGE_PREFIX + "provision..",
           ROOT_PACKAGE_PREFIX + "program..",
           "org.apache.kafka..",
           "com.fasterxml.jackson..",

@@ -3,6 +3,16 @@ package io.github.kafkak3s.backup;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.kafkak3s.backup.capture.Backup;
+import io.github.kafkak3s.backup.job.BackupException;
+import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.backup.job.Failure;
+import io.github.kafkak3s.backup.job.FailureKind;
+import io.github.kafkak3s.backup.job.Report;
+import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.backup.job.Settings;
+import io.github.kafkak3s.backup.restore.Recovery;
+import io.github.kafkak3s.backup.restore.Restore;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
@@ -70,7 +80,7 @@ final class BrokerJob {
         out.println("Waiting for another " + name + " Job of " + broker + " to end.");
         lock.lock();
       }
-      String id = command.equals("recover") ? Recovery.RESTORE_ID : settings.restoreId();
+      String id = command.equals("recover") ? Settings.RECOVERY_ID : settings.restoreId();
       Report report = new Report(work.resolve(name + ".report"), isBackup ? "" : id, out);
       try {
         cleanUp();

@@ -1,5 +1,14 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.backup.cluster.History;
+import io.github.kafkak3s.backup.job.BackupException;
+import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.backup.job.Failure;
+import io.github.kafkak3s.backup.job.Report;
+import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.backup.job.Settings;
+import io.github.kafkak3s.backup.repository.Maintenance;
+import io.github.kafkak3s.backup.repository.Restic;
 import io.github.kafkak3s.program.FatalErrors;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,7 +1,16 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.ReplicaMover.Progress;
-import io.github.kafkak3s.provision.Unapplied.Code;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.ledger.BackupLedger;
+import io.github.kafkak3s.program.placement.ClusterLayout;
+import io.github.kafkak3s.program.placement.PlacementGoals;
+import io.github.kafkak3s.program.placement.ReplicaMover;
+import io.github.kafkak3s.program.placement.ReplicaMover.Progress;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.topics.BackupGuard;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.ExecutionException;

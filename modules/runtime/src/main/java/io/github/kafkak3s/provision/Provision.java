@@ -1,6 +1,9 @@
 package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.program.FatalErrors;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Properties;

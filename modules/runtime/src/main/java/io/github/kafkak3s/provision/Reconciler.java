@@ -1,7 +1,26 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.DesiredState.Item;
-import io.github.kafkak3s.provision.Unapplied.Code;
+import io.github.kafkak3s.program.admin.Connection;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.ledger.BackupLedger;
+import io.github.kafkak3s.program.placement.ClusterLayout;
+import io.github.kafkak3s.program.placement.PlacementGoals;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.program.state.DesiredState.Item;
+import io.github.kafkak3s.provision.access.DeclaredUsers;
+import io.github.kafkak3s.provision.access.Passwords;
+import io.github.kafkak3s.provision.access.UserChanges;
+import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.PassResult;
+import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.quorum.FeatureChanges;
+import io.github.kafkak3s.provision.quorum.QuorumScaleUp;
+import io.github.kafkak3s.provision.topics.BackupGuard;
+import io.github.kafkak3s.provision.topics.ClusterDefaults;
+import io.github.kafkak3s.provision.topics.RetentionGuard;
+import io.github.kafkak3s.provision.topics.TopicChanges;
+import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -172,7 +191,7 @@ final class Reconciler implements AutoCloseable {
       pendingRecovery = guard.pendingRecovery();
       pendingRecovery
           .filter(block -> block.reason() != BackupGuard.Reason.AWAITING_CHECK)
-          .ifPresent(block -> changes.report(Subject.RESTORE, Code.of(block), block.message()));
+          .ifPresent(block -> changes.report(Subject.RESTORE, block.code(), block.message()));
       layout.partitions().stream()
           .map(partition -> partition.id().topic())
           .filter(name -> !name.startsWith("__"))
@@ -201,9 +220,7 @@ final class Reconciler implements AutoCloseable {
         users
             .present()
             .forEach(user -> changes.report(
-                Subject.user(user.name()),
-                Code.of(recovery.get()),
-                recovery.get().message()));
+                Subject.user(user.name()), recovery.get().code(), recovery.get().message()));
         return;
       }
       live.addGrants();

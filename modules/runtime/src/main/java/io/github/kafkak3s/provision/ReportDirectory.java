@@ -1,5 +1,8 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.changes.PassResult;
+import io.github.kafkak3s.provision.changes.Unapplied;
+import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,8 +1,12 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.ReplicaMover.Progress;
-import io.github.kafkak3s.provision.Unapplied.Code;
-import io.github.kafkak3s.provision.Unapplied.State;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.placement.ReplicaMover.Progress;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.PassResult;
+import io.github.kafkak3s.provision.changes.Unapplied;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Unapplied.State;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.backup.BackupCluster.ChildProcess;
+import io.github.kafkak3s.backup.job.Requests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

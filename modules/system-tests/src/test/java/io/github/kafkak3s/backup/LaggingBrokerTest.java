@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
-import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.backup.job.Report;
+import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.program.ledger.BackupLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.kafkak3s.provision.BackupLedger;
+import io.github.kafkak3s.backup.cluster.Groups;
+import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.program.ledger.BackupLedger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

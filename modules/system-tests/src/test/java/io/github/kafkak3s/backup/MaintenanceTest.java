@@ -8,6 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.backup.job.FailureKind;
+import io.github.kafkak3s.backup.job.PropertyTree;
+import io.github.kafkak3s.backup.job.Report;
+import io.github.kafkak3s.backup.job.RepositoryException;
+import io.github.kafkak3s.backup.job.Settings;
+import io.github.kafkak3s.backup.repository.Maintenance;
+import io.github.kafkak3s.backup.repository.Restic;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.backup.segments.SegmentLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

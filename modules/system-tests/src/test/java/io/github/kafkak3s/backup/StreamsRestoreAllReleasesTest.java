@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.backup.BackupCluster.ChildProcess;
+import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.compiler.SampleBundles;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,12 @@ package io.github.kafkak3s.provision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.loopback.BareNodes;
-import io.github.kafkak3s.provision.BackupGuard.Reason;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.ledger.BackupLedger;
+import io.github.kafkak3s.program.ledger.RestoredTopic;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.topics.BackupGuard;
+import io.github.kafkak3s.provision.topics.BackupGuard.Reason;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package io.github.kafkak3s.provision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.admin.RecordedLog;
+import io.github.kafkak3s.program.state.DesiredState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

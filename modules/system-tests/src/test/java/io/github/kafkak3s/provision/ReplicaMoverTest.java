@@ -7,7 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
-import io.github.kafkak3s.provision.ReplicaMover.Progress;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.admin.RecordedLog;
+import io.github.kafkak3s.program.placement.MinIsrCaps;
+import io.github.kafkak3s.program.placement.PlacementGoals;
+import io.github.kafkak3s.program.placement.ReplicaMover;
+import io.github.kafkak3s.program.placement.ReplicaMover.Progress;
+import io.github.kafkak3s.program.state.DesiredState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;

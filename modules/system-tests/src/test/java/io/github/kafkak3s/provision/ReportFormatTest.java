@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
+import io.github.kafkak3s.provision.changes.PassResult;
+import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

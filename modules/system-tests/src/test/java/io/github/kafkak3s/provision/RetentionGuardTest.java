@@ -8,6 +8,7 @@ import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.compiler.transition.GeneratedCommit;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

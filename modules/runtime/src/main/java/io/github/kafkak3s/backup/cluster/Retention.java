@@ -1,0 +1,224 @@
+package io.github.kafkak3s.backup.cluster;
+
+import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.backup.job.Settings;
+import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.ledger.BackupLedger;
+import io.github.kafkak3s.program.retention.LongerRetention;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Suspends and resumes the retention of restored topics.
+ *
+ * <p>A topic is created without retention limits, so that Kafka deletes nothing while it is
+ * restored. It also gets the {@code delete} policy, because Kafka cannot set the start offset of a
+ * compacted topic. The ledger has the topic's own values, so that the provisioner can go back to
+ * them when {@code restore} is removed.
+ */
+public final class Retention {
+  private static final String POLICY = "cleanup.policy";
+  private static final String MILLIS = "retention.ms";
+  private static final String BYTES = "retention.bytes";
+  private static final Map<String, String> SUSPENDED =
+      Map.of(POLICY, "delete", MILLIS, "-1", BYTES, "-1");
+
+  private final Admin admin;
+  private final Settings settings;
+  private final BackupLedger ledger;
+  private final Map<String, String> defaults = new HashMap<>();
+
+  public Retention(Admin admin, Settings settings, BackupLedger ledger) {
+    this.admin = admin;
+    this.settings = settings;
+    this.ledger = ledger;
+  }
+
+  /** Returns the config with which a topic is created. */
+  public static Map<String, String> suspendedConfig(TopicToRestore topic) {
+    Map<String, String> config = new TreeMap<>(topic.config());
+    config.putAll(SUSPENDED);
+    return config;
+  }
+
+  /** Replaces the suspended values in a topic's config overrides with the topic's own values. */
+  public static void undoSuspension(
+      BackupLedger ledger, String topic, Map<String, String> overrides) {
+    ledger
+        .get(BackupLedger.holdKey(topic))
+        .ifPresent(hold -> BackupLedger.originalsOfHold(hold).forEach((name, value) -> {
+          if (value.isEmpty()) {
+            overrides.remove(name);
+          } else {
+            overrides.put(name, value);
+          }
+        }));
+  }
+
+  /** Returns the ledger entry that must be written before a topic is created. */
+  public Map<String, String> holdEntry(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, SUSPENDED.keySet()));
+  }
+
+  private String holdValue(TopicToRestore topic, Collection<String> names)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> config = configOf(topic);
+    Map<String, String> originals = new TreeMap<>();
+    names.forEach(name -> originals.put(name, config.getOrDefault(name, "")));
+    return BackupLedger.holdValue(settings.restoreId(), originals);
+  }
+
+  public boolean isSuspended(TopicToRestore topic) {
+    return ledger.get(BackupLedger.holdKey(topic.name())).isPresent();
+  }
+
+  /**
+   * Gives restored topics their own config. If retention would delete restored records at once, it
+   * stays suspended, unless kafka.yaml allows their loss.
+   */
+  public void resume(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, Long> retained = findFirstRetainedOffsets(topics);
+    Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
+    Map<String, String> holds = new HashMap<>();
+    for (TopicToRestore topic : topics) {
+      boolean wouldDelete = exceedsSizeLimit(topic)
+          || topic.partitions().stream()
+              .anyMatch(each -> retained.getOrDefault(each, 0L) > topic.startOffset(each));
+      boolean staysSuspended = wouldDelete && mayStaySuspended(topic);
+      Map<String, String> config = new HashMap<>(configOf(topic));
+      if (staysSuspended) {
+        List.of(MILLIS, BYTES).forEach(name -> config.put(name, SUSPENDED.get(name)));
+      }
+      List<AlterConfigOp> operations = new ArrayList<>();
+      for (String name : LongerRetention.PROPERTIES) {
+        String value = config.get(name);
+        operations.add(new AlterConfigOp(
+            new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET));
+      }
+      changes.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), operations);
+      holds.put(
+          BackupLedger.holdKey(topic.name()),
+          staysSuspended ? holdValue(topic, List.of(MILLIS, BYTES)) : null);
+    }
+    if (!changes.isEmpty()) {
+      Requests.retry(() -> admin.incrementalAlterConfigs(changes).all().get());
+      ledger.write(holds);
+    }
+  }
+
+  /** An automatic restore only continues a suspension, because no commit would end a new one. */
+  private boolean mayStaySuspended(TopicToRestore topic) {
+    if (settings.isAutomaticRestore()) {
+      return topic.backedUpTopic().isRetentionSuspended();
+    }
+    return !settings.allows(Settings.Waiver.EXPIRED_RECORDS);
+  }
+
+  /**
+   * Returns the offset of the first record that is within {@code retention.ms}, or the end of the
+   * backup if there is none. Omits the partitions in which no record has expired.
+   */
+  public Map<TopicPartition, Long> findFirstRetainedOffsets(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
+    Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    long now = Instant.now().toEpochMilli();
+    for (TopicToRestore topic : topics) {
+      long millis = limit(topic, MILLIS);
+      for (TopicPartition partition : topic.partitions()) {
+        if (millis >= 0
+            && millis < now
+            && topic.startOffset(partition) < topic.endOffset(partition)) {
+          request.put(partition, OffsetSpec.forTimestamp(now - millis));
+          ends.put(partition, topic.endOffset(partition));
+        }
+      }
+    }
+    Map<TopicPartition, Long> offsets = Requests.retry(() ->
+        Requests.offsets(admin, request.keySet(), request::get, IsolationLevel.READ_UNCOMMITTED));
+    // Offsets before the first record, such as those of an aborted transaction, have not expired.
+    Map<TopicPartition, Long> firstRecords = Requests.retry(() -> Requests.offsets(
+        admin,
+        request.keySet(),
+        each -> OffsetSpec.forTimestamp(0),
+        IsolationLevel.READ_UNCOMMITTED));
+    offsets.entrySet().removeAll(firstRecords.entrySet());
+    offsets.replaceAll((partition, offset) ->
+        offset < 0 ? ends.get(partition) : Math.min(offset, ends.get(partition)));
+    return offsets;
+  }
+
+  /** Returns whether {@code retention.bytes} would delete restored records at once. */
+  public boolean exceedsSizeLimit(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    long bytes = limit(topic, BYTES);
+    return bytes >= 0
+        && topic.partitions().stream()
+            .flatMap(each -> topic.backupOf(each).flatMap(backup -> backup.segments).stream())
+            .anyMatch(segments -> segments.losesSegmentAt(bytes));
+  }
+
+  /** Returns whether the topic keeps more than declared until the provisioner decides. */
+  public boolean keepsMoreThanDeclared(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    return !configOf(topic).equals(topic.config());
+  }
+
+  /**
+   * Returns a retention limit of a topic, or a negative number if it has none. The declared limit
+   * counts even if the saved limit is higher, because the provisioner may apply it at once.
+   */
+  private long limit(TopicToRestore topic, String name)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> config = topic.config();
+    return config.getOrDefault(POLICY, defaults().get(POLICY)).contains("delete")
+        ? Long.parseLong(config.getOrDefault(name, defaults().get(name)).strip())
+        : -1;
+  }
+
+  /**
+   * Returns the overrides that a topic gets after its suspension. Under its own name, it keeps at
+   * least as much as in the backup, because the provisioner may have been holding a reduction.
+   */
+  private Map<String, String> configOf(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
+    if (!topic.name().equals(topic.savedName())
+        || settings.allows(Settings.Waiver.EXPIRED_RECORDS)) {
+      return topic.config();
+    }
+    return LongerRetention.merge(topic.config(), topic.backedUpTopic().config(), defaults());
+  }
+
+  private Map<String, String> defaults() throws ExecutionException, InterruptedException {
+    if (defaults.isEmpty()) {
+      // Validating a topic returns the brokers' defaults under the names of the topic properties.
+      NewTopic probe = new NewTopic(BackupLedger.TOPIC + "_defaults", 1, (short) 1);
+      Config config = admin
+          .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
+          .config(probe.name())
+          .get();
+      LongerRetention.PROPERTIES.forEach(
+          name -> defaults.put(name, config.get(name).value()));
+    }
+    return defaults;
+  }
+}

@@ -1,0 +1,2 @@
+/** The retention limits of topics. */
+package io.github.kafkak3s.program.retention;

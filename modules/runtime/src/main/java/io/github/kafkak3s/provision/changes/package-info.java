@@ -1,0 +1,2 @@
+/** The changes of one pass, and the differences that it leaves unapplied. */
+package io.github.kafkak3s.provision.changes;

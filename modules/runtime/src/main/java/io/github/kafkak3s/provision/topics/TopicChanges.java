@@ -1,0 +1,215 @@
+package io.github.kafkak3s.provision.topics;
+
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+
+import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.placement.ClusterLayout;
+import io.github.kafkak3s.program.placement.MinIsrCaps;
+import io.github.kafkak3s.program.placement.Partition;
+import io.github.kafkak3s.program.placement.PlacementGoals;
+import io.github.kafkak3s.program.placement.ReplicaMover;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.program.state.DesiredState.Item;
+import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
+import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Compares the declared topics with the cluster. If a topic declares no partition count or
+ * replication factor, it is created with the cluster's default, and the value is not compared
+ * later.
+ */
+public final class TopicChanges {
+  private static final String PARTITIONS = "partitions";
+  private static final String REPLICAS = "replicas";
+
+  private final Admin admin;
+  private final ChangeSet changes;
+  private final PlacementGoals goals;
+  private final ClusterDefaults defaults;
+  private final BackupGuard guard;
+  private final RetentionGuard retention;
+  private final ReplicaMover mover;
+
+  public TopicChanges(
+      Admin admin,
+      ChangeSet changes,
+      PlacementGoals goals,
+      ClusterDefaults defaults,
+      BackupGuard guard,
+      RetentionGuard retention,
+      ReplicaMover mover) {
+    this.admin = admin;
+    this.changes = changes;
+    this.goals = goals;
+    this.defaults = defaults;
+    this.guard = guard;
+    this.retention = retention;
+    this.mover = mover;
+  }
+
+  /** Compares the declared topics that are not absent. */
+  public void compare(DesiredState state, ClusterLayout layout)
+      throws ExecutionException, InterruptedException {
+    Map<String, List<Partition>> partitions = layout.partitions().stream()
+        .collect(Collectors.groupingBy(partition -> partition.id().topic()));
+    Map<ConfigResource, Item> existing = new LinkedHashMap<>();
+    Set<String> undeclaredRestores = new TreeSet<>(guard.unfinishedTopics());
+    for (Item topic : state.itemsOfKind("topic")) {
+      String name = topic.name();
+      undeclaredRestores.remove(name);
+      if (topic.isAbsent()) {
+        continue;
+      }
+      if (guard.blockOf(name).isPresent()) {
+        reportBlock(name);
+      } else if (partitions.containsKey(name)) {
+        comparePartitions(topic, partitions.get(name).size());
+        checkReplicationFactor(topic, partitions.get(name), layout);
+        existing.put(DynamicConfigs.topicResource(name), topic);
+      } else {
+        addTopicCreation(topic);
+      }
+    }
+    undeclaredRestores.forEach(this::reportBlock);
+    Map<ConfigResource, Map<String, String>> overrides =
+        new DynamicConfigs(admin).fetchOverrides(existing.keySet());
+    for (Map.Entry<ConfigResource, Item> topic : existing.entrySet()) {
+      compareConfig(topic.getValue(), overrides.get(topic.getKey()));
+    }
+  }
+
+  private void reportBlock(String topic) {
+    guard
+        .blockOf(topic)
+        .ifPresent(block -> changes.report(Subject.topic(topic), block.code(), block.message()));
+  }
+
+  private void addTopicCreation(Item topic) {
+    Map<String, String> options = topic.options();
+    Optional<Integer> partitions =
+        Optional.ofNullable(options.remove(PARTITIONS)).map(Integer::valueOf);
+    Optional<Short> replicas = Optional.ofNullable(options.remove(REPLICAS)).map(Short::valueOf);
+    NewTopic created = new NewTopic(topic.name(), partitions, replicas).configs(options);
+    changes.add(
+        Subject.topic(topic.name()),
+        Stage.SET,
+        "create " + topic,
+        () -> admin.createTopics(List.of(created)).all());
+  }
+
+  private void comparePartitions(Item topic, int actual) {
+    String name = topic.name();
+    int desired =
+        Integer.parseInt(topic.options().getOrDefault(PARTITIONS, Integer.toString(actual)));
+    if (desired < actual) {
+      changes.report(
+          Subject.topic(name),
+          Code.TOO_MANY_PARTITIONS,
+          "Topic " + name + " has " + actual + " partitions, but " + desired
+              + (desired == 1 ? " is" : " are") + " declared. Kafka cannot remove partitions. Set"
+              + " partitions: " + actual
+              + ", or create a topic with another name and copy the records.");
+    } else if (desired > actual) {
+      changes.add(
+          Subject.topic(topic.name()),
+          Stage.SET,
+          "topic " + name + ": " + desired + " partitions (was " + actual + ")",
+          () -> admin
+              .createPartitions(Map.of(name, NewPartitions.increaseTo(desired)))
+              .all());
+    }
+  }
+
+  private void compareConfig(Item topic, Map<String, String> actual)
+      throws ExecutionException, InterruptedException {
+    String name = topic.name();
+    Map<String, String> desired = topic.options();
+    desired.remove(PARTITIONS);
+    desired.remove(REPLICAS);
+    defaults.capMinIsr(name, desired);
+    if (MinIsrCaps.isCapped(actual) || mover.hasCapped(name)) {
+      // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
+      // block writes until the new replicas are in sync. The mover restores the value afterwards.
+      desired.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+      actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+    }
+    if (defaults.isPostponed() && !desired.containsKey(MIN_IN_SYNC_REPLICAS_CONFIG)) {
+      // Keep the override, because without it the topic would inherit the old default.
+      actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+    }
+    // Retention stays suspended for as long as kafka.yaml requests the restore that suspended it.
+    desired.keySet().removeAll(guard.heldConfigs(name));
+    actual.keySet().removeAll(guard.heldConfigs(name));
+    // Keep undeclared throttle configs, because they were set by the mover or by another tool that
+    // is running a reassignment.
+    actual
+        .keySet()
+        .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
+    new ConfigChanges(admin, changes)
+        .compare(
+            DynamicConfigs.topicResource(name),
+            "topic " + name,
+            permittedConfigs(name, desired, actual),
+            actual);
+  }
+
+  /**
+   * Returns the desired overrides, except for those that would delete records without a request.
+   */
+  private Map<String, String> permittedConfigs(
+      String topic, Map<String, String> desired, Map<String, String> actual)
+      throws ExecutionException, InterruptedException {
+    RetentionGuard.Decision decision = retention.decide(topic, desired, actual);
+    if (decision.outcome() == RetentionGuard.Outcome.HOLD) {
+      changes.report(Subject.topic(topic), Code.KEEPS_LESS, decision.message());
+    } else if (decision.outcome() == RetentionGuard.Outcome.WAIT) {
+      changes.report(Subject.topic(topic), Code.AWAITING_BROKER_DEFAULTS, decision.message());
+    }
+    return decision.configs();
+  }
+
+  /**
+   * Refuses a declared replication factor that is lower than the topic's current replication
+   * factor, unless a commit has explicitly lowered it. This ensures that a mismatch alone never
+   * removes replicas.
+   */
+  private void checkReplicationFactor(
+      Item topic, List<Partition> partitions, ClusterLayout layout) {
+    String declared = topic.options().get(REPLICAS);
+    // Just after a move, a broker can list both the old and the new replicas.
+    if (declared == null
+        || goals.mayLowerReplicationFactor(topic.name())
+        || mover.isCopying(topic.name())) {
+      return;
+    }
+    int desired = Integer.parseInt(declared);
+    for (Partition partition : partitions) {
+      int actual = partition.replicas().size();
+      if (actual > desired && !layout.reassignments().containsKey(partition.id())) {
+        changes.report(
+            Subject.topic(topic.name()),
+            Code.TOO_MANY_REPLICAS,
+            "Topic " + topic.name() + " has the replication factor " + actual
+                + ", but "
+                + desired + " is declared. Set replicationFactor: " + actual
+                + ". To remove replicas,"
+                + " lower it again in a later commit.");
+        return;
+      }
+    }
+  }
+}
