@@ -1,12 +1,6 @@
 package io.github.kafkak3s.program.placement;
 
-import io.github.kafkak3s.program.placement.ClusterLayout;
-import io.github.kafkak3s.program.placement.DiskUsage;
 import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.program.placement.Planner;
-import io.github.kafkak3s.program.placement.Partition;
-import io.github.kafkak3s.program.placement.ReassignmentPlan;
-import io.github.kafkak3s.program.placement.PlacementGoals;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,10 +3,8 @@ package io.github.kafkak3s.provision;
 import io.github.kafkak3s.program.FatalErrors;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.Properties;
 
 /**
  * The provisioner's entry point. The {@link Reconciler} applies a desired state to a running
@@ -53,8 +51,7 @@ public final class Provision {
       return 0;
     }
     DesiredState state = DesiredState.read(arguments.state());
-    try (Reconciler reconciler =
-        new Reconciler(arguments, state, new TopicDeletions(new Properties()), log)) {
+    try (Reconciler reconciler = new Reconciler(arguments, state, log)) {
       SingleRun run = new SingleRun(reconciler, log);
       if (arguments.isSinglePass()) {
         return run.runOnePass();

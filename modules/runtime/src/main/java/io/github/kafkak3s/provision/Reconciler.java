@@ -3,7 +3,7 @@ package io.github.kafkak3s.provision;
 import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
-import io.github.kafkak3s.program.placement.ClusterLayout;
+import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
@@ -12,17 +12,13 @@ import io.github.kafkak3s.provision.access.Passwords;
 import io.github.kafkak3s.provision.access.UserChanges;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.PassResult;
+import io.github.kafkak3s.provision.changes.Steps;
 import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.quorum.FeatureChanges;
 import io.github.kafkak3s.provision.quorum.QuorumScaleUp;
-import io.github.kafkak3s.provision.topics.BackupGuard;
-import io.github.kafkak3s.provision.topics.ClusterDefaults;
-import io.github.kafkak3s.provision.topics.RetentionGuard;
-import io.github.kafkak3s.provision.topics.TopicChanges;
-import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -36,36 +32,31 @@ import org.apache.kafka.common.KafkaException;
  * differs, and reports obstacles instead of waiting for them.
  */
 final class Reconciler implements AutoCloseable {
-  private interface Step {
-    void run() throws ExecutionException, InterruptedException;
-  }
 
   private final DesiredState state;
   private final Log log;
   private final Connection connection;
   private final DeclaredUsers users;
   private final Optional<Passwords> passwords;
-  private final TopicDeletions deletions;
-  private final PlacementGoals goals;
-  private final BackupLedger ledger;
+  private final TopicSteps topics;
   private final MoveSchedule moves;
   private final boolean isPaused;
   private Optional<String> moveError = Optional.empty();
 
-  Reconciler(Arguments arguments, DesiredState state, TopicDeletions deletions, Log log)
-      throws IOException {
+  Reconciler(Arguments arguments, DesiredState state, Log log) throws IOException {
     Properties client = arguments.readClientProperties();
     this.state = state;
     this.log = log;
-    this.deletions = deletions;
+
     this.connection = new Connection(client);
     this.users = new DeclaredUsers(state);
     this.passwords = arguments
         .passwordDirectory()
         .map(directory -> new Passwords(directory, arguments.userServers(), client));
-    this.goals = new PlacementGoals(state);
-    this.ledger = new BackupLedger(client);
+    PlacementGoals goals = new PlacementGoals(state);
+    BackupLedger ledger = new BackupLedger(client);
     this.moves = new MoveSchedule(state, goals, ledger, log);
+    this.topics = new TopicSteps(state, goals, ledger, moves, log);
     this.isPaused = state.hasItem("corrections", "paused");
   }
 
@@ -123,9 +114,7 @@ final class Reconciler implements AutoCloseable {
     private final ChangeSet changes;
     private final PassResult result;
     private Optional<UserChanges> liveUsers = Optional.empty();
-    private Optional<BackupGuard.Block> pendingRecovery = Optional.empty();
-    private Optional<RetentionGuard> retention = Optional.empty();
-    private boolean hasComparedTopics;
+    private Optional<Unapplied> pendingRecovery = Optional.empty();
 
     Pass(Admin admin, ChangeSet changes, PassResult result) {
       this.admin = admin;
@@ -133,30 +122,20 @@ final class Reconciler implements AutoCloseable {
       this.result = result;
     }
 
-    void run() throws InterruptedException {
-      apply(Subject.USERS, this::revokeAccess);
-      apply(Subject.TOPICS, () -> deletions.compare(admin, changes, state));
-      apply(Subject.RESTORE, this::resumeRetention);
-      apply(Subject.TOPICS, this::compareTopics);
-      apply(Subject.USERS, this::grantAccess);
-      apply(
+    void run() throws ExecutionException, InterruptedException {
+      Steps steps = new Steps(changes, log);
+      steps.apply(Subject.USERS, this::revokeAccess);
+      pendingRecovery = topics.run(admin, Memory.read(admin), changes, result);
+      steps.apply(Subject.USERS, this::grantAccess);
+      steps.apply(
           Subject.QUORUM,
           () -> new QuorumScaleUp(state.itemsOfKind("controller"), log).advance(admin, changes));
-      apply(
+      steps.apply(
           Subject.FEATURES,
           () -> new FeatureChanges(admin, changes).compare(state.mergedOptionsOfKind("feature")));
-      apply(Subject.TOPICS, this::recordRetentionRequests);
+
       moves.report(changes);
       moveError.ifPresent(error -> changes.report(Subject.REPLICAS, Code.NOT_COMPARED, error));
-    }
-
-    private void apply(Subject subject, Step step) throws InterruptedException {
-      try {
-        step.run();
-      } catch (ExecutionException | KafkaException e) {
-        changes.report(subject, Code.NOT_COMPARED, Log.messageWithCauses(Log.causeOf(e)));
-      }
-      changes.apply(log);
     }
 
     private void revokeAccess() throws ExecutionException, InterruptedException {
@@ -169,53 +148,14 @@ final class Reconciler implements AutoCloseable {
       liveUsers = Optional.of(live);
     }
 
-    private void resumeRetention() throws ExecutionException, InterruptedException {
-      if (!isPaused) {
-        BackupGuard.read(admin, state, ledger).releaseHolds(admin, log);
-      }
-    }
-
-    private void compareTopics() throws ExecutionException, InterruptedException {
-      // Read the layout first, so that the guard knows every topic in it that a restore is loading.
-      ClusterLayout layout = ClusterLayout.read(admin);
-      BackupGuard guard = BackupGuard.read(admin, state, ledger);
-      Map<String, Integer> growing = layout.topicsNeedingMoreReplicas(goals);
-      growing.keySet().removeAll(guard.unfinishedTopics());
-      moves.observe(layout, !growing.isEmpty());
-      ClusterDefaults defaults = new ClusterDefaults(state, growing);
-      defaults.compare(admin, changes);
-      retention = Optional.of(RetentionGuard.read(admin, state));
-      new TopicChanges(admin, changes, goals, defaults, guard, retention.get(), moves.mover())
-          .compare(state, layout);
-      hasComparedTopics = true;
-      pendingRecovery = guard.pendingRecovery();
-      pendingRecovery
-          .filter(block -> block.reason() != BackupGuard.Reason.AWAITING_CHECK)
-          .ifPresent(block -> changes.report(Subject.RESTORE, block.code(), block.message()));
-      layout.partitions().stream()
-          .map(partition -> partition.id().topic())
-          .filter(name -> !name.startsWith("__"))
-          .forEach(result.undeclaredTopics()::add);
-      state.itemsOfKind("topic").forEach(topic -> result.undeclaredTopics().remove(topic.name()));
-    }
-
-    private void recordRetentionRequests() throws ExecutionException, InterruptedException {
-      if (retention.isPresent() && !isPaused) {
-        retention.get().recordCompletedRequests();
-      }
-    }
-
     private void grantAccess() throws ExecutionException, InterruptedException {
       if (liveUsers.isEmpty()) {
         return;
       }
       UserChanges live = liveUsers.get();
-      if (!live.hasDeclaredUser() && !hasComparedTopics) {
-        return;
-      }
+
       // Clients must not connect to a rebuilt cluster before its topics and offsets are restored.
-      Optional<BackupGuard.Block> recovery =
-          live.hasDeclaredUser() ? Optional.empty() : pendingRecovery;
+      Optional<Unapplied> recovery = live.hasDeclaredUser() ? Optional.empty() : pendingRecovery;
       if (recovery.isPresent()) {
         users
             .present()

@@ -2,9 +2,7 @@ package io.github.kafkak3s.provision;
 
 import io.github.kafkak3s.provision.changes.PassResult;
 import io.github.kafkak3s.provision.changes.Unapplied;
-import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,35 +11,24 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a running provisioner: {@code report.json} for the status goal, {@code ready} for
- * the readiness probe, and the ids for {@link TopicDeletions}, which must survive a container
- * restart.
+ * The files of a running provisioner: {@code report.json} for the status goal, and {@code ready}
+ * for the readiness probe.
  */
 final class ReportDirectory {
   private static final String READY = "ready";
-  private static final String DELETIONS = "deletions.properties";
 
   private final Path directory;
-  private final Properties absentTopicIds = new Properties();
+
   private Map<String, Instant> firstSeen = Map.of();
   private long passes;
 
   ReportDirectory(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory);
     Files.deleteIfExists(directory.resolve(READY));
-    if (Files.exists(directory.resolve(DELETIONS))) {
-      absentTopicIds.load(new StringReader(Files.readString(directory.resolve(DELETIONS))));
-    }
-  }
-
-  /** Returns deletions whose records are saved with each report. */
-  TopicDeletions deletions() {
-    return new TopicDeletions(absentTopicIds);
   }
 
   /** Returns whether the last report lacks the item. */
@@ -57,12 +44,7 @@ final class ReportDirectory {
         .forEach(item -> seen.put(item.key(), firstSeen.getOrDefault(item.key(), now)));
     firstSeen = seen;
     passes++;
-    // Topic names and ids need no escaping.
-    replace(
-        DELETIONS,
-        absentTopicIds.entrySet().stream()
-            .map(id -> id.getKey() + "=" + id.getValue() + "\n")
-            .collect(Collectors.joining()));
+
     if (result.problems().isEmpty()) {
       replace(READY, "");
     } else {

@@ -41,7 +41,7 @@ final class Watch {
   void run() throws IOException, InterruptedException {
     while (true) {
       DesiredState state = DesiredState.read(arguments.state());
-      try (Reconciler reconciler = new Reconciler(arguments, state, reports.deletions(), log)) {
+      try (Reconciler reconciler = new Reconciler(arguments, state, log)) {
         runUntilStateChanges(reconciler);
       }
     }

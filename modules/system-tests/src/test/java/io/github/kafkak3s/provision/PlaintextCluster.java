@@ -13,7 +13,6 @@ import io.github.kafkak3s.program.placement.ClusterLayout;
 import io.github.kafkak3s.program.placement.Partition;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.provision.changes.Unapplied;
-import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -159,11 +157,9 @@ final class PlaintextCluster {
   List<Unapplied> runPass(DesiredState state, Log log) throws Exception {
     Path client = Files.writeString(
         nodes.workingDirectory().resolve("pass.properties"), "bootstrap.servers=" + addressOf(0));
-    try (Reconciler reconciler = new Reconciler(
-        new Arguments("unused.state", client.toString()),
-        state,
-        new TopicDeletions(new Properties()),
-        log)) {
+    try (Reconciler reconciler =
+        new Reconciler(new Arguments("unused.state", client.toString()), state, log)) {
+
       return reconciler.runPass().unapplied();
     }
   }

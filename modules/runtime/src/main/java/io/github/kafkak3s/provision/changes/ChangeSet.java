@@ -31,6 +31,8 @@ public final class ChangeSet {
     REPLACE,
     /** Deletes allow ACLs and passwords. */
     REVOKE,
+    /** Changes settings so that Kafka keeps more records. */
+    KEEP_MORE,
     /** Deletes topics, whose names may collide with new topics. */
     DELETE,
     /** Applies all changes that do not belong to another stage. */
@@ -87,6 +89,7 @@ public final class ChangeSet {
   private final List<Change> pending = new ArrayList<>();
   private final List<Unapplied> unapplied = new ArrayList<>();
   private final Set<Subject> failed = new HashSet<>();
+  private final Set<Subject> paused = new HashSet<>();
 
   /**
    * Creates an empty set.
@@ -115,7 +118,8 @@ public final class ChangeSet {
       Supplier<KafkaFuture<Void>> request,
       PropagationCheck check) {
     Change change = new Change(subjects, stage, description, request, check);
-    if (subjects.stream().anyMatch(isPaused)) {
+    if (stage != Stage.KEEP_MORE && subjects.stream().anyMatch(isPaused)) {
+      paused.addAll(subjects);
       report(change, Code.PAUSED, description);
     } else {
       pending.add(change);
@@ -131,6 +135,11 @@ public final class ChangeSet {
     boolean isRevocation = change.stage == Stage.DENY || change.stage == Stage.REVOKE;
     change.subjects.forEach(
         subject -> unapplied.add(new Unapplied(subject, code, message, isRevocation)));
+  }
+
+  /** Returns whether a change of the subject was paused, or has failed so far. */
+  public boolean hasUnappliedChange(Subject subject) {
+    return failed.contains(subject) || paused.contains(subject);
   }
 
   public List<Unapplied> unapplied() {
