@@ -44,7 +44,7 @@ public final class RuntimeJars {
   private static final String SHARED_PACKAGE = "program";
 
   /** Matches the name of a runtime class in the constant pool of a class file. */
-  private static final Pattern CLASS_NAME = Pattern.compile(ROOT_PACKAGE + "/\\w+/[\\w$]+");
+  private static final Pattern CLASS_NAME = Pattern.compile(ROOT_PACKAGE + "(/[\\w$]+)+");
 
   /**
    * The Java release to compile for, which is the oldest release that a supported Kafka image may
