@@ -233,6 +233,11 @@ public record ManifestSet(
     return copyWith(List.copyOf(all), KustomizeOutcome.EMPTY, importedFiles);
   }
 
+  /** Returns a copy that has the given objects instead of its own. */
+  public ManifestSet withObjects(List<K8sObject> newObjects) {
+    return copyWith(newObjects, kustomizeOutcome, importedFiles);
+  }
+
   /** Returns a copy that also includes the files that no kustomization lists. */
   public ManifestSet withUnlisted() {
     return copyWith(objectsIncludingUnlisted(), kustomizeOutcome, importedFiles);

@@ -9,7 +9,6 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
-import io.github.kafkak3s.manifests.strimzi.StrimziSiblings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -69,16 +68,7 @@ public final class SourceTree {
             .isEmpty())
         .distinct()
         .forEach(objects::add);
-    return new ManifestSet(
-        clusterManifests.directory(),
-        clusterManifests.texts(),
-        objects,
-        clusterManifests.otherDocuments(),
-        clusterManifests.kustomizations(),
-        clusterManifests.kustomizeOutcome(),
-        clusterManifests.importedFiles(),
-        clusterManifests.importingBundles(),
-        StrimziSiblings.NONE);
+    return clusterManifests.withObjects(objects);
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
