@@ -33,6 +33,16 @@ final class TopicSteps {
   private final Log log;
 
   TopicSteps(
+      Properties client,
+      DesiredState state,
+      PlacementGoals goals,
+      BackupLedger ledger,
+      MoveSchedule moves,
+      Log log) {
+    this(state, goals, ledger, moves, log);
+  }
+
+  TopicSteps(
       DesiredState state, PlacementGoals goals, BackupLedger ledger, MoveSchedule moves, Log log) {
     this.state = state;
     this.goals = goals;
