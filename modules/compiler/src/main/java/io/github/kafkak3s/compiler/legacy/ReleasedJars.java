@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.legacy;
 
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
 import java.util.Base64;
@@ -75,6 +76,20 @@ public final class ReleasedJars {
           "913f8e4a4f19100e08401bbb0e7cc8e382b46b659595728951514d6816d00a9e"));
 
   private ReleasedJars() {}
+
+  /**
+   * Returns defaults that keep the released programs of a committed bundle.
+   *
+   * @param configMaps the text of the bundle's ConfigMaps
+   * @param provisioner the text of the provisioner's Job or Deployment; empty if there is neither
+   */
+  public static Defaults keepIn(
+      Defaults defaults, Collection<String> configMaps, String provisioner) {
+    Map<BundledProgram, BundledProgram.Jar> jars = findInConfigMaps(configMaps, defaults.level());
+    boolean isJob = defaults.hasProvisionJob() && !provisioner.contains("\nkind: Deployment\n");
+    return defaults.withProvisionerAndJars(
+        isJob ? ProvisionerVersion.JOB : provisionerVersionOf(jars), jars);
+  }
 
   /**
    * Returns the released jars in a bundle.

@@ -1,10 +1,13 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Renders the ConfigMap of a {@link BundledProgram}, which holds only the jar and its digest. */
@@ -33,6 +36,30 @@ public final class JarConfigMapRenderer {
     map.getMetadata().getAnnotations().put(JAR_SHA256_ANNOTATION, jar.sha256());
     map.setBinaryData(Map.of(program.fileName(), jar.base64()));
     return map;
+  }
+
+  /** Returns the ConfigMaps of all jars of a program except the first. */
+  static List<ConfigMap> renderAdditional(Cluster cluster, BundledProgram program) {
+    return program == BundledProgram.BACKUP && !cluster.defaults().keepsFirstBackupJar()
+        ? List.of(render(cluster, BundledProgram.PLACEMENT))
+        : List.of();
+  }
+
+  /**
+   * Returns the volume with all jars of a program.
+   *
+   * @param firstConfigMap the name of the ConfigMap with the first jar
+   */
+  static Volume renderVolume(Cluster cluster, BundledProgram program, String firstConfigMap) {
+    List<String> names = new ArrayList<>(List.of(firstConfigMap));
+    renderAdditional(cluster, program)
+        .forEach(map -> names.add(map.getMetadata().getName()));
+    if (names.size() == 1) {
+      return Volumes.configMapVolume("program", firstConfigMap);
+    }
+    List<?> sources =
+        names.stream().map(name -> Map.of("configMap", Map.of("name", name))).toList();
+    return Volumes.createVolume("program", "projected", Map.of("sources", sources));
   }
 
   /** Returns whether any pod of the cluster runs {@code node.jar}. */
