@@ -4,6 +4,7 @@ import io.github.kafkak3s.tasks.GenerateTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
+import java.util.List;
 import java.util.Set;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -34,6 +35,15 @@ public final class GenerateMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.accept")
   private Set<String> accept;
 
+  /**
+   * Confirms that held topics may delete records, as a comma-separated list of topics with their
+   * live limits, for example {@code ledger:time=30d}. The {@code status} goal prints the value.
+   * Once you commit the manifests, the provisioner lowers each limit to its declared value, one
+   * time. Set this parameter on the command line, never in the POM.
+   */
+  @Parameter(property = "kafka-k3s.deleteRecords")
+  private List<String> deleteRecords;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.generate.skip", defaultValue = "false")
   private boolean skipGenerate;
@@ -48,6 +58,9 @@ public final class GenerateMojo extends AbstractClusterMojo {
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
     forEachKafkaYaml(
-        "generate", skipGenerate, outputDirectory, new GenerateTask(accept, skipLint)::run);
+        "generate",
+        skipGenerate,
+        outputDirectory,
+        new GenerateTask(accept, deleteRecords, skipLint)::run);
   }
 }

@@ -27,8 +27,9 @@ public final class PlanMojo extends AbstractClusterMojo {
 
   /**
    * The Git commit or branch to compare with, for example {@code origin/main}. Defaults to the
-   * target branch in CI, and otherwise to {@code HEAD}. Without a Git commit, the goal compares
-   * with the manifests in the output directory.
+   * target branch in CI, and otherwise to {@code HEAD}. If a CI build lacks its base, there is no
+   * plan. Elsewhere, without a Git commit, the goal compares with the manifests in the output
+   * directory.
    */
   @Parameter(property = "kafka-k3s.base")
   private String base;

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
+import io.github.kafkak3s.compiler.cluster.TopicHistory;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +47,8 @@ final class CommittedQuorumReader {
       Collection<String> configMaps,
       Collection<String> allConfigMaps,
       Collection<String> statefulSets,
-      boolean adoptsCurrentDefaults) {
+      boolean adoptsCurrentDefaults,
+      TopicHistory topics) {
     List<String> data = new ArrayList<>();
     for (String map : configMaps) {
       int end = map.indexOf("\nbinaryData:\n");
@@ -87,7 +89,7 @@ final class CommittedQuorumReader {
         replicas,
         isReplicated,
         isGuardedByPolicy,
-        PlacementReader.read(allConfigMaps, replicas),
-        CommittedRetentionReader.read(allConfigMaps));
+        PlacementReader.read(allConfigMaps),
+        topics);
   }
 }

@@ -103,9 +103,13 @@ record CommittedStatefulSets(
           .ifPresent(text -> texts.put(name, withoutHeader(text)));
       committed.readGeneratedFile(directory, object + CONFIG_MAP_SUFFIX).ifPresent(configMaps::add);
     }
-    List<String> allConfigMaps = committed.readFilesEndingWith(directory, CONFIG_MAP_SUFFIX);
+    List<String> allConfigMaps = committed.readConfigMaps(directory);
     CommittedQuorumState quorum = CommittedQuorumReader.read(
-        configMaps, allConfigMaps, texts.values(), committed.adoptsCurrentDefaults());
+        configMaps,
+        allConfigMaps,
+        texts.values(),
+        committed.adoptsCurrentDefaults(),
+        TopicHistoryReader.read(committed, directory));
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));

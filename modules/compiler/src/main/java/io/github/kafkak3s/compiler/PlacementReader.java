@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.CommittedPlacement;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,13 +24,8 @@ final class PlacementReader {
 
   private PlacementReader() {}
 
-  /**
-   * Reads the brokers and replication factors from the text of a cluster's ConfigMaps.
-   *
-   * @param defaultFactor the committed default replication factor; {@code Integer.MAX_VALUE} if
-   *     unknown
-   */
-  static CommittedPlacement read(Collection<String> configMaps, int defaultFactor) {
+  /** Reads the brokers and replication factors from the text of a cluster's ConfigMaps. */
+  static CommittedPlacement read(Collection<String> configMaps) {
     Map<String, Integer> brokers = new HashMap<>();
     Map<String, Integer> internalFactors = new HashMap<>();
     for (String map : configMaps) {
@@ -51,24 +45,7 @@ final class PlacementReader {
         brokers,
         addedOrDraining,
         state.nodeIds(Kind.REMOVED),
-        highestReplicationFactors(state, defaultFactor),
         internalFactors,
         state.has(Kind.REPLICATE, "__consumer_offsets"));
-  }
-
-  /** Returns the highest replication factor that each declared topic may still have. */
-  private static Map<String, Integer> highestReplicationFactors(
-      StateFile state, int defaultFactor) {
-    Map<String, Integer> factors = new HashMap<>();
-    for (StateLine line : state.lines()) {
-      if (line.kind() == Kind.SHRINK || (line.kind() == Kind.TOPIC && !line.isAbsent())) {
-        int factor = line.number(line.kind() == Kind.SHRINK ? "from" : StateLine.REPLICAS)
-            .orElse(defaultFactor);
-        if (factor < Integer.MAX_VALUE) {
-          factors.merge(line.name(), factor, Math::max);
-        }
-      }
-    }
-    return factors;
   }
 }

@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.ComparisonListener;
+import io.github.kafkak3s.compiler.transition.ParentCommit;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
@@ -19,8 +20,10 @@ import io.github.kafkak3s.manifests.bundle.FileState;
 import io.github.kafkak3s.manifests.bundle.GeneratedOutput;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.operations.git.ChangedFiles;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,17 +69,23 @@ public record CompileStep(
   }
 
   /**
-   * Returns a copy that adopts the defaults of the current plugin version, except those that would
-   * restart pods. Used by goals that write manifests.
+   * Returns a copy for goals that prepare the next commit. It compares edited topics with the last
+   * commit, and adopts the defaults of the current plugin version that restart no pods.
    */
   CompileStep withCurrentPluginDefaults() {
-    return new CompileStep(
-        module,
-        file,
-        isFileConfigured,
-        outputDirectory,
-        environment,
-        committed.adoptingCurrentDefaults());
+    return withCommitted(committed.adoptingCurrentDefaults().withParents(this::readParents));
+  }
+
+  CompileStep withCommitted(CommittedBundles bundles) {
+    return new CompileStep(module, file, isFileConfigured, outputDirectory, environment, bundles);
+  }
+
+  private List<ParentCommit> readParents() {
+    List<ParentCommit> parents = new ArrayList<>();
+    ChangedFiles.sinceParents(outputDirectory)
+        .forEach((id, changes) ->
+            parents.add(new ParentCommit(id, committed.ofOtherCommit(id, changes.oldContents()))));
+    return parents;
   }
 
   TaskLog log() {

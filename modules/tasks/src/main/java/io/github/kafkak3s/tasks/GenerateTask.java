@@ -10,6 +10,7 @@ import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,16 +20,20 @@ import java.util.Set;
  * result and writes it.
  *
  * @param accept the ids of the breaking changes that the user accepts, or null for none
+ * @param deleteRecords the held reductions of retention that the user confirms, or null for none
  */
-public record GenerateTask(Set<String> accept, boolean skipLint) {
+public record GenerateTask(Set<String> accept, List<String> deleteRecords, boolean skipLint) {
   public void run(CompileStep step) throws TaskFailureException {
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
-    CompileStep renewing = step.withCurrentPluginDefaults();
-    PlanStep.run(
-        renewing,
-        "generate",
-        (compilation, plan) -> writeManifests(renewing, compilation, accepted, plan));
+    ConfirmedDeletions deletions = ConfirmedDeletions.parse(deleteRecords);
+    CompileStep renewing = step.withCommitted(
+            step.committed().withConfirmations(deletions.confirmations()))
+        .withCurrentPluginDefaults();
+    PlanStep.run(renewing, "generate", (compilation, plan) -> {
+      deletions.requireEffect(renewing, compilation);
+      writeManifests(renewing, compilation, accepted, plan);
+    });
   }
 
   /**

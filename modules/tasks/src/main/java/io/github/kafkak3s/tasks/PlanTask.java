@@ -21,7 +21,12 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
     CompileStep renewing = step.withCurrentPluginDefaults();
     PlanStep.run(renewing, "plan", (compilation, plan) -> {
-      DeployedBundles deployed = findDeployedBundles(renewing);
+      Optional<DeployedBundles> found = findDeployedBundles(renewing);
+      if (found.isEmpty()) {
+        step.log().warn("There is no plan for " + step.kafkaYamlDisplayPath());
+        return;
+      }
+      DeployedBundles deployed = found.get();
       Findings findings = new Findings();
       plan.compareAndPrint(deployed, compilation, accepted, findings);
       deployed.failOnErrors(renewing, findings);
@@ -37,13 +42,18 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
     });
   }
 
-  private DeployedBundles findDeployedBundles(CompileStep step) throws TaskFailureException {
+  /**
+   * Returns empty if a CI build lacks its base. HEAD cannot replace it, because HEAD has the
+   * change.
+   */
+  private Optional<DeployedBundles> findDeployedBundles(CompileStep step)
+      throws TaskFailureException {
     BaseCommitReader reader =
         new BaseCommitReader(step, Optional.ofNullable(base), new BaseCommit(variables));
-    return reader
-        .read()
-        .or(() -> reader.tryToRead("HEAD"))
-        .orElseGet(() -> DeployedBundles.inOutputDirectory(step));
+    if (base != null || reader.ciBaseCommit().isCiBuild()) {
+      return reader.read();
+    }
+    return reader.tryToRead("HEAD").or(() -> Optional.of(DeployedBundles.inOutputDirectory(step)));
   }
 
   private static String acceptOption(Set<String> accepted) {

@@ -13,8 +13,6 @@ import java.util.Set;
  *     provisioner's state file
  * @param removedNodeIds the node ids in the {@code removedNodeIds} lines of the provisioner's state
  *     file
- * @param topicReplicationFactors for each declared topic, the highest replication factor that the
- *     topic may still have
  * @param internalReplicationFactors the replication factors of Kafka's internal topics, by config
  *     property
  * @param raisesInternalTopicReplication whether the provisioner already adds replicas to the
@@ -24,10 +22,10 @@ public record CommittedPlacement(
     Map<String, Integer> brokers,
     Set<Integer> addedOrDrainingNodeIds,
     Set<Integer> removedNodeIds,
-    Map<String, Integer> topicReplicationFactors,
+
     Map<String, Integer> internalReplicationFactors,
     boolean raisesInternalTopicReplication) {
   /** The empty placement, for a cluster that has no committed bundle. */
   public static final CommittedPlacement NONE =
-      new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), Map.of(), false);
+      new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), false);
 }

@@ -15,8 +15,8 @@ import java.util.Set;
  * @param addsReplicasToExistingTopics whether the provisioner adds replicas to existing topics
  * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone
  *     decide which controllers may format an empty disk, without an automatic check
- * @param placement the committed brokers and the replication factors of declared topics
- * @param retention the committed retention of declared topics
+ * @param placement the committed brokers
+ * @param topics the earlier declarations of the topics
  */
 public record CommittedQuorumState(
     Map<String, String> voters,
@@ -26,7 +26,7 @@ public record CommittedQuorumState(
     boolean addsReplicasToExistingTopics,
     boolean usesOnlyFormatPolicy,
     CommittedPlacement placement,
-    CommittedRetention retention) {
+    TopicHistory topics) {
   /** The empty quorum, for a cluster that has no committed bundle. */
   public static final CommittedQuorumState NONE = new CommittedQuorumState(
       Map.of(),
@@ -36,7 +36,7 @@ public record CommittedQuorumState(
       false,
       false,
       CommittedPlacement.NONE,
-      CommittedRetention.NONE);
+      TopicHistory.NONE);
 
   public CommittedQuorumState {
     voters = Map.copyOf(voters);

@@ -57,7 +57,7 @@ public record ReplicaMoves(
     }
     SortedMap<String, Integer> shrinking = new TreeMap<>();
     for (Topic topic : cluster.topics()) {
-      int former = committed.topicReplicationFactors().getOrDefault(topic.name(), 0);
+      int former = cluster.defaults().quorum().topics().highestReplicationFactorOf(topic);
       if (topic.replicationFactor().orElse(former) < former) {
         shrinking.put(topic.name(), former);
       }

@@ -29,15 +29,11 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     List<Change> changes = new ArrayList<>();
     for (TopicDifference topic : TopicDifference.between(before, after)) {
       List<Detail> details = new ArrayList<>(detailsOf(topic, permissions));
-      for (TopicRetention.Change loss : topic.lossesIfAdopted()) {
-        details.add(Detail.of("adopted", describe(loss) + ", if the topic already exists"));
-      }
+      topic.requestedLosses().forEach(loss -> details.add(describeRequest(topic, loss)));
       if (after.desiredState().isPaused() && needsProvisioner(topic)) {
         details.add(ClusterChanges.WAITS_WHILE_PAUSED);
       }
-      boolean deletesRecords = topic.kind() == DifferenceKind.DELETED
-          || topic.keepsLess()
-          || !topic.lossesIfAdopted().isEmpty();
+      boolean deletesRecords = topic.kind() == DifferenceKind.DELETED || topic.keepsLess();
       Section section = deletesRecords ? Section.DELETES_RECORDS : Section.TOPICS;
       changes.add(
           Change.named(section, Action.of(topic.kind()), Subject.TOPIC, topic.name(), details));
@@ -61,11 +57,22 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     };
   }
 
+  private static Detail describeRequest(TopicDifference topic, TopicRetention.Change loss) {
+    if (topic.kind() == DifferenceKind.ADDED) {
+      return Detail.of("adopted", describe(loss) + ", if the topic already exists");
+    }
+    return Detail.of(
+        RETENTION,
+        "deletes records if the live %s is above %s (up to %s)"
+            .formatted(loss.limit().label(), loss.describeAfter(), loss.describeBefore()));
+  }
+
   private static boolean needsProvisioner(TopicDifference topic) {
     return Action.of(topic.kind()) != Action.CHANGE
         || topic.changedPartitions().isPresent()
         || topic.changedReplicas().isPresent()
-        || !topic.changedConfigs().isEmpty();
+        || !topic.changedConfigs().isEmpty()
+        || !topic.requestedLosses().isEmpty();
   }
 
   private static List<Detail> describeNewTopic(DeclaredTopic topic) {
@@ -116,7 +123,10 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
           "the provisioner holds the change of the %s until you confirm it"
               .formatted(loss.limit().label())));
     }
-    if (details.isEmpty()) {
+    if (!topic.withdrawnLosses().isEmpty()) {
+      details.add(Detail.of("withdrawn", "withdraws a request to delete records"));
+    }
+    if (details.isEmpty() && !topic.keepsLess()) {
       details.add(Detail.of("state", "declared differently, but keeps its current values"));
     }
     return details;

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.CommittedRetention;
 import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.compiler.cluster.TopicHistory;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,9 +29,9 @@ final class RetentionState {
       }
     });
     text.append('\n');
-    CommittedRetention committed = cluster.defaults().quorum().retention();
+    TopicHistory history = cluster.defaults().quorum().topics();
     for (Topic topic : cluster.topics()) {
-      committed
+      history
           .requestsFor(topic, defaults)
           .forEach(request -> text.append(request.toLine(topic.name())).append('\n'));
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param name the name of the property, which determines its unit
  * @param findings receives the errors and warnings of a conversion
  */
-record ConfigValue(String name, String text, SourceLocation location, Findings findings) {
+public record ConfigValue(String name, String text, SourceLocation location, Findings findings) {
   private static final Map<String, Duration> TIME_UNITS_BY_SUFFIX = Map.of(
       "ms", Duration.ofMillis(1),
       "seconds", Duration.ofSeconds(1),
@@ -47,6 +47,16 @@ record ConfigValue(String name, String text, SourceLocation location, Findings f
   /** The properties in bytes whose usual values are megabytes or more. */
   private static final Pattern LARGE_SIZE_PROPERTY = Pattern.compile(
       "(?:(?:log\\.)?(?:local\\.)?retention|max\\.message|message\\.max)\\.bytes|(?:producer|consumer)_byte_rate");
+
+  /** Parses a number that may have a unit. Returns empty if it is invalid or ambiguous. */
+  public static Optional<Long> parseNumber(String property, String text) {
+    return new ConfigValue(property, text, SourceLocation.ofFile(property), new Findings())
+        .toNumberText()
+        .filter(number -> number.matches("[-+]?[0-9]{1,19}"))
+        .map(BigInteger::new)
+        .filter(number -> number.bitLength() < Long.SIZE)
+        .map(BigInteger::longValue);
+  }
 
   /**
    * Returns the value of a config property as Kafka reads it, or reports an ambiguous value and

@@ -1,9 +1,11 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.compiler.cluster.Confirmation;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
+import io.github.kafkak3s.core.diagnostics.Memoized;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The generated files in the output directory or in another commit. The build assumes that these
@@ -34,6 +37,8 @@ public final class CommittedBundles {
   private final Map<String, String> accepted;
   private final Map<String, FileReadResult> sources;
   private final boolean isRenewed;
+  private final Supplier<List<ParentCommit>> parents;
+  private final List<Confirmation> confirmations;
 
   /** The result of reading a file or directory: its text, if any, and any errors. */
   private record FileReadResult(Optional<String> text, List<Finding> errors) {}
@@ -44,13 +49,17 @@ public final class CommittedBundles {
       Map<String, Optional<String>> others,
       Map<String, String> accepted,
       Map<String, FileReadResult> sources,
-      boolean isRenewed) {
+      boolean isRenewed,
+      Supplier<List<ParentCommit>> parents,
+      List<Confirmation> confirmations) {
     this.output = output;
     this.name = name;
     this.others = others;
     this.accepted = accepted;
     this.sources = sources;
     this.isRenewed = isRenewed;
+    this.parents = parents;
+    this.confirmations = confirmations;
   }
 
   /**
@@ -60,7 +69,8 @@ public final class CommittedBundles {
    * @param name the directory's display name in findings
    */
   public static CommittedBundles of(Path output, String name) {
-    return new CommittedBundles(output, name, Map.of(), Map.of(), new ConcurrentHashMap<>(), false);
+    return new CommittedBundles(
+        output, name, Map.of(), Map.of(), new ConcurrentHashMap<>(), false, List::of, List.of());
   }
 
   /**
@@ -74,7 +84,14 @@ public final class CommittedBundles {
     Map<String, Optional<String>> ofBundles = new TreeMap<>(changedFiles);
     ofBundles.keySet().removeIf(file -> file.split("/", -1).length != 2);
     return new CommittedBundles(
-        output, name, ofBundles, accepted, new ConcurrentHashMap<>(), isRenewed);
+        output,
+        name,
+        ofBundles,
+        accepted,
+        new ConcurrentHashMap<>(),
+        isRenewed,
+        List::of,
+        List.of());
   }
 
   /**
@@ -83,7 +100,8 @@ public final class CommittedBundles {
    * @param rules the accepted rule ids by directory
    */
   public CommittedBundles withAcceptedChanges(Map<String, String> rules) {
-    return new CommittedBundles(output, name, others, rules, sources, isRenewed);
+    return new CommittedBundles(
+        output, name, others, rules, sources, isRenewed, parents, confirmations);
   }
 
   /**
@@ -91,11 +109,42 @@ public final class CommittedBundles {
    * Without this, a bundle adopts these defaults only when it changes for another reason.
    */
   public CommittedBundles adoptingCurrentDefaults() {
-    return new CommittedBundles(output, name, others, accepted, sources, true);
+    return new CommittedBundles(
+        output, name, others, accepted, sources, true, parents, confirmations);
   }
 
   public boolean adoptsCurrentDefaults() {
     return isRenewed;
+  }
+
+  /**
+   * Returns a copy with the commits that edited topics are compared with.
+   *
+   * @param reader called at most once, and only if needed; returns no commits without Git
+   */
+  public CommittedBundles withParents(Supplier<List<ParentCommit>> reader) {
+    return new CommittedBundles(
+        output, name, others, accepted, sources, isRenewed, new Memoized<>(reader), confirmations);
+  }
+
+  /** Returns the parents of the next commit. Without Git, these bundles are the only parent. */
+  public List<ParentCommit> parents() {
+    return parents.get().isEmpty() ? List.of(new ParentCommit("", this)) : parents.get();
+  }
+
+  /** Returns a copy with the deletions that the user confirms in this run. */
+  public CommittedBundles withConfirmations(List<Confirmation> confirmed) {
+    return new CommittedBundles(
+        output, name, others, accepted, sources, isRenewed, parents, confirmed);
+  }
+
+  public List<Confirmation> confirmations() {
+    return confirmations;
+  }
+
+  /** Returns the text of a bundle's ConfigMaps. */
+  public List<String> readConfigMaps(String directory) {
+    return readFilesEndingWith(directory, "-configmap.yaml");
   }
 
   /**

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.RETENTION_SETT
 
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.TopicRetention;
@@ -56,6 +57,7 @@ record RetentionChange(
         .map(BrokerRetention::ofBroker)
         .allMatch(now::equals);
     String pool = "the node pool of " + broker.podName();
+    String config = isClusterWide ? "spec.config" : "the config of " + pool;
     Map<String, String> implicit = findImplicitLowerValues(broker, was, now);
     String confirm =
         implicit.isEmpty() ? "" : ". To delete them, set " + RetentionTexts.quoteSettings(implicit);
@@ -67,11 +69,37 @@ record RetentionChange(
                 isClusterWide ? "the brokers" : pool,
                 RetentionTexts.describeLosses(was.lossesTo(now)),
                 listAffectedTopics(was, now)),
-        "to keep these records, set %s in %s%s. To protect only some topics, first deploy a commit that sets their own config"
-            .formatted(
-                RetentionTexts.quoteSettings(settings),
-                isClusterWide ? "spec.config" : "the config of " + pool,
-                confirm));
+        RetentionTexts.adviseKeeping(
+                was,
+                now,
+                kept ->
+                    RetentionTexts.quoteSettings(toBrokerSettings(kept, broker)) + " in " + config)
+            + confirm
+            + ". To protect only some topics, first deploy a commit that sets their own config");
+    if (before.desiredState().isPaused()) {
+      checkPendingOverrides(location, was, now);
+    }
+  }
+
+  /** Rejects a lower default if topics rely on overrides that a pause may have delayed. */
+  private void checkPendingOverrides(
+      SourceLocation location, TopicRetention was, TopicRetention now) {
+    List<TopicRetention.Change> losses = was.lossesTo(now);
+    List<String> names = DeclaredTopic.byName(after).values().stream()
+        .filter(topic ->
+            losses.stream().anyMatch(loss -> topic.retention().amount(loss.limit()) > loss.after()))
+        .map(topic -> topic.line().name())
+        .sorted()
+        .toList();
+    if (!names.isEmpty()) {
+      breaking.reportChange(
+          TransitionRules.RETENTION_NEEDS_TWO_COMMITS,
+          location,
+          "the provisioner is paused, so the config that protects %s from the lower default may not be applied yet"
+              .formatted(RetentionTexts.nameTopics(names)),
+          "remove provisioner.paused and deploy that first. Lower the default in a second commit, once \"%s\" reports no difference"
+              .formatted(breaking.statusCommand()));
+    }
   }
 
   /** Returns Kafka's built-in defaults that delete records because the broker has no setting. */

@@ -2,9 +2,12 @@ package io.github.kafkak3s.compiler.transition;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.RetentionLimit;
+import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.core.kafka.TopicRetention.Change;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Formats topics, losses and settings for the findings about retention. */
 final class RetentionTexts {
@@ -33,6 +36,27 @@ final class RetentionTexts {
     }
     return "the %s drops from %s to %s"
         .formatted(loss.limit().label(), loss.describeBefore(), loss.describeAfter());
+  }
+
+  /**
+   * Returns advice that avoids the losses of a change. The build does not know the live topic, so
+   * it promises to keep the records only with settings that keep as much as both versions.
+   *
+   * @param format quotes topic settings, and adds where to write them
+   */
+  static String adviseKeeping(
+      TopicRetention was, TopicRetention now, Function<Map<String, String>, String> format) {
+    Map<String, String> former = was.valuesThatPreventLossesTo(now);
+    List<Change> otherLosses = now.lossesTo(now.with(former));
+    if (otherLosses.isEmpty()) {
+      return "to keep the records, set " + format.apply(former);
+    }
+    Map<String, String> unlimited = new TreeMap<>(former);
+    unlimited.put(TopicRetention.CLEANUP_POLICY, "delete");
+    unlimited.put(RetentionLimit.TIME.property(), "-1");
+    unlimited.put(RetentionLimit.SIZE.property(), "-1");
+    return "choose the cleanup policy that the application needs, because both delete records. If you go back to the old policy, %s. To keep all records and let the disk usage grow, set %s"
+        .formatted(describeLosses(otherLosses), format.apply(unlimited));
   }
 
   /** Returns settings as quoted lines of kafka.yaml. */

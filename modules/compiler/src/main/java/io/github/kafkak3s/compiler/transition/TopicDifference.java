@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * A topic whose declaration, effective retention or requested reductions differ between two
@@ -41,7 +43,9 @@ public record TopicDifference(
           DeclaredTopic was = former.get(name);
           DeclaredTopic now = next.get(name);
           boolean isInBoth = kind == DifferenceKind.CHANGED;
-          if (!isInBoth || differ(was, now)) {
+          if (!isInBoth
+              || differ(was, now)
+              || (isGuarded && !withdrawnLosses(was, now).isEmpty())) {
             differences.add(new TopicDifference(
                 name,
                 kind,
@@ -60,7 +64,8 @@ public record TopicDifference(
 
   private static boolean differ(DeclaredTopic was, DeclaredTopic now) {
     return !was.line().arguments().equals(now.line().arguments())
-        || !retentionChanges(was, now).isEmpty();
+        || !was.retention().changesTo(now.retention()).isEmpty()
+        || !requestedLosses(was, now).isEmpty();
   }
 
   private static List<Change> unrequestedLosses(DeclaredTopic was, DeclaredTopic now) {
@@ -107,33 +112,15 @@ public record TopicDifference(
     return names;
   }
 
-  /**
-   * Returns the changes of the effective retention, whatever their cause. A new request that
-   * replaces a larger amount than the declared one, which confirms a held deletion, is a change
-   * too.
-   */
+  /** Returns the changes of the declared retention, whether the topic sets or inherits it. */
   public List<Change> retentionChanges() {
-    return kind == DifferenceKind.CHANGED
-        ? retentionChanges(before.orElseThrow(), after.orElseThrow())
-        : List.of();
+    return compare((was, now) -> was.retention().changesTo(now.retention()));
   }
 
-  private static List<Change> retentionChanges(DeclaredTopic was, DeclaredTopic now) {
-    List<Change> changes = new ArrayList<>(was.retention().changesTo(now.retention()));
-    for (RetentionRequest request : now.requests()) {
-      RetentionLimit limit = request.limit();
-      Change requested =
-          new Change(limit, request.replacedAmount(), now.retention().amount(limit));
-      long declared = Math.max(
-          was.retention().amount(limit), now.defaults().with(was.config()).amount(limit));
-      if (requested.keepsLess()
-          && requested.before() > declared
-          && !was.requests().contains(request)) {
-        changes.removeIf(change -> change.limit() == limit);
-        changes.add(requested);
-      }
-    }
-    return changes;
+  private List<Change> compare(BiFunction<DeclaredTopic, DeclaredTopic, List<Change>> comparison) {
+    return kind == DifferenceKind.CHANGED
+        ? comparison.apply(before.orElseThrow(), after.orElseThrow())
+        : List.of();
   }
 
   /** Returns the retention changes that delete records. */
@@ -147,18 +134,45 @@ public record TopicDifference(
   }
 
   /**
-   * Returns the reductions that come with a newly declared topic, because it was generated with
-   * higher limits first. They delete records if the topic already exists in Kafka.
+   * Returns the losses that new requests permit beyond {@link #losses}, for an added topic too.
+   * They come from a confirmation or an intermediate commit, and occur only if the live topic has a
+   * higher limit.
    */
-  public List<Change> lossesIfAdopted() {
-    if (kind != DifferenceKind.ADDED) {
-      return List.of();
+  public List<Change> requestedLosses() {
+    if (kind == DifferenceKind.ADDED) {
+      return permittedLosses(after.orElseThrow().requests().stream(), after.orElseThrow());
     }
-    DeclaredTopic topic = after.orElseThrow();
+    return compare(TopicDifference::requestedLosses);
+  }
+
+  private static List<Change> requestedLosses(DeclaredTopic was, DeclaredTopic now) {
+    return permittedLosses(
+            now.requests().stream().filter(request -> !was.requests().contains(request)), now)
+        .stream()
+        .filter(loss -> loss.before() != was.retention().amount(loss.limit()))
+        .filter(loss -> loss.before() != now.defaults().with(was.config()).amount(loss.limit()))
+        .toList();
+  }
+
+  /** Returns the losses that only the old bundle has a request for. */
+  public List<Change> withdrawnLosses() {
+    return compare(TopicDifference::withdrawnLosses);
+  }
+
+  private static List<Change> withdrawnLosses(DeclaredTopic was, DeclaredTopic now) {
+    return permittedLosses(
+        was.requests().stream()
+            .filter(old -> now.requests().stream()
+                .noneMatch(request -> request.covers(old.limit(), old.replacedAmount()))),
+        now);
+  }
+
+  /** Returns the largest loss that the requests permit for each limit. */
+  private static List<Change> permittedLosses(
+      Stream<RetentionRequest> requests, DeclaredTopic topic) {
     Map<RetentionLimit, Long> replaced = new EnumMap<>(RetentionLimit.class);
-    for (RetentionRequest request : topic.requests()) {
-      replaced.merge(request.limit(), request.replacedAmount(), Math::max);
-    }
+    requests.forEach(
+        request -> replaced.merge(request.limit(), request.replacedAmount(), Math::max));
     return replaced.keySet().stream()
         .map(limit -> new Change(limit, replaced.get(limit), topic.retention().amount(limit)))
         .filter(Change::keepsLess)
@@ -166,6 +180,6 @@ public record TopicDifference(
   }
 
   public boolean keepsLess() {
-    return !losses().isEmpty();
+    return !losses().isEmpty() || !requestedLosses().isEmpty();
   }
 }

@@ -8,23 +8,32 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CH
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.TOPIC_DROPPED;
 
 import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.core.diagnostics.Memoized;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Checks for topic changes that the provisioner cannot apply, or that put records at risk. */
-record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
+record TopicTransitions(
+    IndexedBundle before,
+    IndexedBundle after,
+    CommittedBundles committed,
+    String directory,
+    BreakingChanges breaking) {
   private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
 
   void checkChanges() {
     List<TopicDifference> topics = TopicDifference.between(before, after);
     new RetentionChange(before, after, topics, breaking).checkLoweredDefaults();
-    new TopicRetentionTransitions(before, after, breaking).checkChanges(topics);
+    new TopicRetentionTransitions(before, after, new Memoized<>(this::readParentStates), breaking)
+        .checkChanges(topics);
     List<TopicDifference> changed = ofKind(DifferenceKind.CHANGED, topics);
     checkPartitions(changed);
     changed.forEach(this::checkReplicas);
@@ -32,6 +41,12 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
     checkDeletions(ofKind(DifferenceKind.DELETED, topics));
     checkUndeclared(
         ofKind(DifferenceKind.UNDECLARED, topics), ofKind(DifferenceKind.ADDED, topics));
+  }
+
+  private List<StateFile> readParentStates() {
+    return committed.parents().stream()
+        .map(parent -> StateFile.scan(parent.bundles().readConfigMaps(directory)))
+        .toList();
   }
 
   private static List<TopicDifference> ofKind(DifferenceKind kind, List<TopicDifference> topics) {
@@ -102,8 +117,8 @@ record TopicTransitions(IndexedBundle before, IndexedBundle after, BreakingChang
   }
 
   private void checkDisabledTiering(TopicDifference topic) {
-    boolean isDisabled =
-        topic.losses().stream().anyMatch(loss -> loss.limit() == RetentionLimit.REMOTE);
+    boolean isDisabled = Stream.concat(topic.losses().stream(), topic.requestedLosses().stream())
+        .anyMatch(loss -> loss.limit() == RetentionLimit.REMOTE);
     if (isDisabled
         && !Boolean.parseBoolean(topic.after().orElseThrow().config().get(DELETE_ON_DISABLE))) {
       breaking.reportChange(

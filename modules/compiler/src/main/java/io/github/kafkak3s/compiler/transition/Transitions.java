@@ -318,7 +318,9 @@ public final class Transitions {
     if (!cannotGrow) {
       new ListenerTransitions(before, after, breaking).checkChanges();
     }
-    new TopicTransitions(before, after, breaking).checkChanges();
+    new TopicTransitions(before, after, committed, formerDirectory.orElse(directory), breaking)
+        .checkChanges();
+    new OffsetRetentionChange(before, after, breaking).check();
     new UserTransitions(before, after, breaking).checkChanges();
     new BackupTransitions(before, after, breaking).checkChanges();
     addCreateSecretsSteps("before you deploy this change, ", before.missingSecretNames(), after);

@@ -71,12 +71,7 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
       if (ancestor.isEmpty()) {
         return failedComparison("the clone does not have the merge base of the branches. " + fetch);
       }
-      Git.Result difference = runDiff(git, ancestor.get());
-      return difference
-          .text()
-          .map(text ->
-              new ChangedFiles(withUntrackedFiles(git, parseOldContents(text)), Optional.empty()))
-          .orElseGet(() -> failedComparison(firstLine(difference.errors())));
+      return sinceCommit(git, ancestor.get());
     } catch (IOException e) {
       return failedComparison(
           "Git is not installed. Install Git in the CI image, so that it is available"
@@ -84,10 +79,54 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
     }
   }
 
-  /** Adds the files that have not been added to Git yet, which {@code git diff} omits. */
-  private static Map<String, Optional<String>> withUntrackedFiles(
-      Git git, Map<String, Optional<String>> oldContents) {
-    git.runForOutput("ls-files", "-z", "--others", "--exclude-standard", "--", "*.yaml").stream()
+  /**
+   * Returns the changes since the last commit and, during a merge, since the merged commit.
+   *
+   * @return the changes by commit id, or an empty map if Git cannot provide them. Before the first
+   *     commit, all files are new, and the id is empty
+   */
+  public static Map<String, ChangedFiles> sinceParents(Path directory) {
+    if (!GitCheckout.isWorkingTree(directory)) {
+      return Map.of();
+    }
+    Git git = new Git(directory);
+    try {
+      // With --revs-only, Git omits the names that do not exist.
+      Optional<String> ids =
+          git.run("rev-parse", "--revs-only", "HEAD", "MERGE_HEAD").text();
+      if (ids.filter(String::isBlank).isPresent()) {
+        return Map.of(
+            "",
+            new ChangedFiles(
+                withNewFiles(git, "--cached", withNewFiles(git, "--others", new TreeMap<>())),
+                Optional.empty()));
+      }
+      Map<String, ChangedFiles> changes = new TreeMap<>();
+      for (String id : ids.orElse("").lines().toList()) {
+        changes.put(id, sinceCommit(git, id));
+      }
+      return changes.values().stream().anyMatch(each -> each.problem().isPresent())
+          ? Map.of()
+          : changes;
+    } catch (IOException gitIsNotInstalled) {
+      return Map.of();
+    }
+  }
+
+  private static ChangedFiles sinceCommit(Git git, String commit) throws IOException {
+    Git.Result difference = runDiff(git, commit);
+    // The diff omits the files that have not been added to Git yet.
+    return difference
+        .text()
+        .map(text -> new ChangedFiles(
+            withNewFiles(git, "--others", parseOldContents(text)), Optional.empty()))
+        .orElseGet(() -> failedComparison(firstLine(difference.errors())));
+  }
+
+  /** Adds the files that an option of {@code git ls-files} selects, as new files. */
+  private static Map<String, Optional<String>> withNewFiles(
+      Git git, String option, Map<String, Optional<String>> oldContents) {
+    git.runForOutput("ls-files", "-z", option, "--exclude-standard", "--", "*.yaml").stream()
         .flatMap(names -> Arrays.stream(names.split("\0")))
         .forEach(name -> oldContents.putIfAbsent(name, Optional.empty()));
     return oldContents;

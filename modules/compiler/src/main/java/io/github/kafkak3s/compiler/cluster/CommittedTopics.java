@@ -1,0 +1,44 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import io.github.kafkak3s.core.kafka.TopicRetention;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The topics in an existing bundle.
+ *
+ * @param defaults the brokers' retention defaults
+ * @param declarations each topic that is not absent; several if its line has a merge conflict
+ * @param requests the retention requests, by topic
+ * @param highestReplicationFactors the highest replication factor that each topic may still have
+ */
+public record CommittedTopics(
+    TopicRetention defaults,
+    Map<String, List<Topic>> declarations,
+    Map<String, Set<RetentionRequest>> requests,
+    Map<String, Integer> highestReplicationFactors) {
+  static final CommittedTopics NONE =
+      new CommittedTopics(TopicRetention.KAFKA_DEFAULTS, Map.of(), Map.of(), Map.of());
+
+  List<Topic> declarationsOf(Topic topic) {
+    return declarations.getOrDefault(topic.name(), List.of());
+  }
+
+  Set<RetentionRequest> requestsOf(Topic topic) {
+    return requests.getOrDefault(topic.name(), Set.of());
+  }
+
+  int highestReplicationFactorOf(Topic topic) {
+    return highestReplicationFactors.getOrDefault(topic.name(), 0);
+  }
+
+  /** Returns whether the bundle declares the topic with equal retention overrides. */
+  boolean hasRetentionOf(Topic topic) {
+    return declarationsOf(topic).stream()
+        .anyMatch(declared -> TopicRetention.PROPERTIES.stream()
+            .allMatch(name ->
+                Objects.equals(declared.config().get(name), topic.config().get(name))));
+  }
+}

@@ -1,0 +1,60 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.cluster.Confirmation;
+import io.github.kafkak3s.compiler.cluster.RetentionRequest;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The deletions of records that the user confirms with a parameter of {@code generate}. */
+record ConfirmedDeletions(List<Confirmation> confirmations) {
+  /** Parses the parameter, which is null if it is not set. */
+  static ConfirmedDeletions parse(List<String> values) throws TaskFailureException {
+    try {
+      return new ConfirmedDeletions(Stream.ofNullable(values)
+          .flatMap(List::stream)
+          .filter(Objects::nonNull)
+          .map(Confirmation::parse)
+          .toList());
+    } catch (IllegalArgumentException e) {
+      throw new TaskFailureException(e.getMessage(), e);
+    }
+  }
+
+  /** Fails unless each confirmation has become a request in exactly one cluster. */
+  void requireEffect(CompileStep step, Compilation compilation) throws TaskFailureException {
+    if (confirmations.isEmpty()) {
+      return;
+    }
+    step.requireSingleEnvironment(compilation);
+    Bundle bundle = compilation.bundles().get(0);
+    StateFile state = StateFile.scan(bundle.files().values());
+    StateFile former = StateFile.scan(step.committed().readConfigMaps(bundle.directory()));
+    for (Confirmation confirmation : confirmations) {
+      String topic = confirmation.topic();
+      if (!state.has(StateLine.Kind.TOPIC, topic)) {
+        throw new TaskFailureException(
+            "%s names the topic \"%s\", which %s does not declare. Correct the name, or select the topic's module with -pl"
+                .formatted(Confirmation.PROPERTY, topic, step.kafkaYamlDisplayPath()));
+      }
+      Set<RetentionRequest> added = requestsOf(topic, state);
+      added.removeAll(requestsOf(topic, former));
+      if (added.stream()
+          .noneMatch(request -> request.covers(confirmation.limit(), confirmation.liveAmount()))) {
+        throw new TaskFailureException(
+            "%s=%s has no effect, because the manifests in %s would not lower that limit. Name the topic's live limit, which the status goal prints, instead of the declared limit"
+                .formatted(Confirmation.PROPERTY, confirmation.text(), step.outputDisplayPath()));
+      }
+    }
+  }
+
+  private static Set<RetentionRequest> requestsOf(String topic, StateFile state) {
+    return new HashSet<>(RetentionRequest.byTopic(state).getOrDefault(topic, Set.of()));
+  }
+}
