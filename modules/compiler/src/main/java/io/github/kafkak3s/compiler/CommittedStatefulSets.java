@@ -1,10 +1,8 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.CommittedQuorumState;
 import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
@@ -140,19 +138,10 @@ record CommittedStatefulSets(
     return texts.values().stream()
         .map(DefaultsAnnotation::parseDefaults)
         .min(OLDEST_FIRST)
-        .map(defaults ->
-            withReleasedJars(defaults.withQuorum(quorum).withAdmissionPolicy(admissionPolicy)));
-  }
-
-  private Defaults withReleasedJars(Defaults defaults) {
-    Map<BundledProgram, BundledProgram.Jar> jars =
-        ReleasedJars.findInConfigMaps(configMaps, defaults.level());
-    boolean wasDeployment =
-        !defaults.hasProvisionJob() || provisioner.contains("\nkind: Deployment\n");
-    if (!wasDeployment) {
-      return defaults.withProvisionerAndJars(ProvisionerVersion.JOB, jars);
-    }
-    return defaults.withProvisionerAndJars(ReleasedJars.provisionerVersionOf(jars), jars);
+        .map(defaults -> ReleasedJars.keepIn(
+            defaults.withQuorum(quorum).withAdmissionPolicy(admissionPolicy),
+            configMaps,
+            provisioner));
   }
 
   /** Returns whether the compiled files add or change a StatefulSet. */

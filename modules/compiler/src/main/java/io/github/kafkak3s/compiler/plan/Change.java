@@ -74,6 +74,7 @@ public record Change(
     NODE("Kafka node"),
     STATEFUL_SET("StatefulSet"),
     PROVISIONER("provisioner"),
+    RESTARTER("restarter"),
     BACKUPS("backups"),
     RESTORE("restore"),
     SECRET("Secret"),

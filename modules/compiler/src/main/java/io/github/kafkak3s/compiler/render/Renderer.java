@@ -120,6 +120,9 @@ public final class Renderer {
             object -> addWithHashedName(Component.PROVISIONER, object))) {
       addProvisioner();
     }
+    if (cluster.needsProvisioner()) {
+      addAdditionalJars(Component.PROVISIONER, BundledProgram.PROVISION);
+    }
     cluster.backup().ifPresent(this::addBackup);
     if (cluster.hasAdmissionPolicy()) {
       patchAndAddObject(
@@ -135,6 +138,12 @@ public final class Renderer {
         component,
         cluster.name() + "-" + program.fileName(),
         JarConfigMapRenderer.render(cluster, program));
+    addAdditionalJars(component, program);
+  }
+
+  private void addAdditionalJars(Component component, BundledProgram program) {
+    JarConfigMapRenderer.renderAdditional(cluster, program)
+        .forEach(map -> addObject(component, map));
   }
 
   private void addProvisioner() {

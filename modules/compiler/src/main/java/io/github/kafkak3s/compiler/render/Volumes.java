@@ -121,7 +121,7 @@ public final class Volumes {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(
         states.size() == 1 ? configMapVolume(CONFIG, states.get(0)) : desiredStateVolume(states));
-    volumes.add(configMapVolume(PROVISIONER_JAR_VOLUME, program));
+    volumes.add(JarConfigMapRenderer.renderVolume(cluster, BundledProgram.PROVISION, program));
     volumes.add(emptyDirVolume(TMP, "64Mi"));
     cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
     if (cluster.hasPasswordUsers()) {

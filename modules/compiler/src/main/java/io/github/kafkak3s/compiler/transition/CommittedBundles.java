@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.transition;
 
 import io.github.kafkak3s.compiler.cluster.Confirmation;
+import io.github.kafkak3s.compiler.cluster.UpgradeScope;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -39,6 +40,7 @@ public final class CommittedBundles {
   private final boolean isRenewed;
   private final Supplier<List<ParentCommit>> parents;
   private final List<Confirmation> confirmations;
+  private final UpgradeScope upgradeScope;
 
   /** The result of reading a file or directory: its text, if any, and any errors. */
   private record FileReadResult(Optional<String> text, List<Finding> errors) {}
@@ -51,7 +53,8 @@ public final class CommittedBundles {
       Map<String, FileReadResult> sources,
       boolean isRenewed,
       Supplier<List<ParentCommit>> parents,
-      List<Confirmation> confirmations) {
+      List<Confirmation> confirmations,
+      UpgradeScope upgradeScope) {
     this.output = output;
     this.name = name;
     this.others = others;
@@ -60,6 +63,7 @@ public final class CommittedBundles {
     this.isRenewed = isRenewed;
     this.parents = parents;
     this.confirmations = confirmations;
+    this.upgradeScope = upgradeScope;
   }
 
   /**
@@ -70,7 +74,15 @@ public final class CommittedBundles {
    */
   public static CommittedBundles of(Path output, String name) {
     return new CommittedBundles(
-        output, name, Map.of(), Map.of(), new ConcurrentHashMap<>(), false, List::of, List.of());
+        output,
+        name,
+        Map.of(),
+        Map.of(),
+        new ConcurrentHashMap<>(),
+        false,
+        List::of,
+        List.of(),
+        UpgradeScope.NONE);
   }
 
   /**
@@ -91,7 +103,8 @@ public final class CommittedBundles {
         new ConcurrentHashMap<>(),
         isRenewed,
         List::of,
-        List.of());
+        List.of(),
+        upgradeScope);
   }
 
   /**
@@ -101,7 +114,7 @@ public final class CommittedBundles {
    */
   public CommittedBundles withAcceptedChanges(Map<String, String> rules) {
     return new CommittedBundles(
-        output, name, others, rules, sources, isRenewed, parents, confirmations);
+        output, name, others, rules, sources, isRenewed, parents, confirmations, upgradeScope);
   }
 
   /**
@@ -110,7 +123,7 @@ public final class CommittedBundles {
    */
   public CommittedBundles adoptingCurrentDefaults() {
     return new CommittedBundles(
-        output, name, others, accepted, sources, true, parents, confirmations);
+        output, name, others, accepted, sources, true, parents, confirmations, upgradeScope);
   }
 
   public boolean adoptsCurrentDefaults() {
@@ -124,7 +137,15 @@ public final class CommittedBundles {
    */
   public CommittedBundles withParents(Supplier<List<ParentCommit>> reader) {
     return new CommittedBundles(
-        output, name, others, accepted, sources, isRenewed, new Memoized<>(reader), confirmations);
+        output,
+        name,
+        others,
+        accepted,
+        sources,
+        isRenewed,
+        new Memoized<>(reader),
+        confirmations,
+        upgradeScope);
   }
 
   /** Returns the parents of the next commit. Without Git, these bundles are the only parent. */
@@ -135,11 +156,21 @@ public final class CommittedBundles {
   /** Returns a copy with the deletions that the user confirms in this run. */
   public CommittedBundles withConfirmations(List<Confirmation> confirmed) {
     return new CommittedBundles(
-        output, name, others, accepted, sources, isRenewed, parents, confirmed);
+        output, name, others, accepted, sources, isRenewed, parents, confirmed, upgradeScope);
   }
 
   public List<Confirmation> confirmations() {
     return confirmations;
+  }
+
+  /** Returns a copy whose bundles are upgraded even if kafka.yaml is unchanged. */
+  public CommittedBundles upgrading(UpgradeScope scope) {
+    return new CommittedBundles(
+        output, name, others, accepted, sources, isRenewed, parents, confirmations, scope);
+  }
+
+  public UpgradeScope upgradeScope() {
+    return upgradeScope;
   }
 
   /** Returns the text of a bundle's ConfigMaps. */
