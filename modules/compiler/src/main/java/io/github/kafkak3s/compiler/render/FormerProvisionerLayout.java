@@ -98,7 +98,7 @@ final class FormerProvisionerLayout {
         .findFirst();
   }
 
-  private static List<Map<String, Object>> containers(Map<String, Object> object, String field) {
+  static List<Map<String, Object>> containers(Map<String, Object> object, String field) {
     List<Map<String, Object>> containers = new ArrayList<>();
     if (YamlTrees.valueAt(object, "spec", "template", "spec", field) instanceof List<?> items) {
       items.forEach(item -> containers.add(copyOf(item)));
@@ -106,7 +106,7 @@ final class FormerProvisionerLayout {
     return containers;
   }
 
-  private static Map<String, Object> withContainers(
+  static Map<String, Object> withContainers(
       Map<String, Object> object, List<Map<String, Object>> init, List<Map<String, Object>> main) {
     Map<String, Object> copy = copyOf(object);
     Map<String, Object> pod = copy;

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.core.diagnostics.Resources;
@@ -11,6 +12,9 @@ import java.util.Map;
 /** The objects for the Prometheus Operator and Grafana: a PodMonitor, alerts and a dashboard. */
 public final class MonitoringRenderer {
   private static final String API_VERSION = "monitoring.coreos.com/v1";
+
+  /** Kubernetes truncates a longer prefix before it appends the random part of a pod name. */
+  private static final int MAX_POD_PREFIX_LENGTH = 58;
 
   private MonitoringRenderer() {}
 
@@ -37,9 +41,19 @@ public final class MonitoringRenderer {
     if (!cluster.needsProvisioner() || !cluster.hasCurrentProvisioner()) {
       return "";
     }
-    return readTemplate("provisioner-alerts.yaml")
+    String alerts = readTemplate(
+        cluster.defaults().keepsReleasedJar(BundledProgram.PROVISION)
+            ? "released-provisioner-alerts.yaml"
+            : "provisioner-alerts.yaml");
+    if (ProvisionerHealth.hasAccessAlert(cluster)) {
+      alerts += readTemplate("access-alert.yaml");
+    }
+    String name = ProvisionRenderer.deploymentName(cluster);
+    return alerts
         .replace("@namespace@", cluster.namespace())
-        .replace("@provisioner@", ProvisionRenderer.deploymentName(cluster));
+        .replace("@provisioner@", name)
+        .replace(
+            "@pods@", name.substring(0, Math.min(name.length(), MAX_POD_PREFIX_LENGTH)) + ".*");
   }
 
   /**
