@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.Time;
  * A Kafka node in this JVM, where a restart costs a fraction of the CPU time of a new process.
  * Kafka's server classes are not on the compile class path, so they are called by reflection.
  */
-final class EmbeddedBroker {
+public final class EmbeddedBroker {
   private static final String FAST_SETTINGS = """
       log.cleaner.dedupe.buffer.size=2097152
       log.index.size.max.bytes=4096
@@ -38,12 +38,12 @@ final class EmbeddedBroker {
   private Object server;
 
   /** Creates a stopped broker that writes its properties to the given file. */
-  EmbeddedBroker(Path file) {
+  public EmbeddedBroker(Path file) {
     this.file = file;
   }
 
   /** Formats empty disks, and returns once the broker accepts requests. */
-  void start(String config) throws IOException, ReflectiveOperationException {
+  public void start(String config) throws IOException, ReflectiveOperationException {
     Files.writeString(file, config + FAST_SETTINGS);
     String[] format = {
       "format", "--ignore-formatted", "--cluster-id=" + BareNodes.CLUSTER_ID, "--config=" + file
@@ -66,7 +66,7 @@ final class EmbeddedBroker {
     call(call(call(call(server, "broker"), "get"), "logManager"), "cleanupLogs");
   }
 
-  void stop() throws ReflectiveOperationException {
+  public void stop() throws ReflectiveOperationException {
     if (server != null) {
       call(server, "shutdown");
       call(server, "awaitShutdown");
