@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Assigns Strimzi's pools and topics to the {@code Kafka} resources of a directory tree.
- * Environments often use the same cluster name, so a resource belongs to the nearest matching
- * cluster, or to all clusters that are equally near.
+ * Assigns Strimzi's pools, topics and users to the {@code Kafka} resources of a directory tree, for
+ * both {@code lint} and {@code init}. Environments often use the same cluster name, so a resource
+ * belongs to the cluster in its own directory, or else in its own namespace, or else to the nearest
+ * clusters.
  */
 final class StrimziIndex {
   private record Member(String directory, K8sObject object) {}
 
-  /** A cluster, with its pools and topics from all directories. */
+  /** A cluster, with its pools, topics and users from all directories. */
   private record Entry(String directory, StrimziCluster cluster, List<Member> members) {}
 
   private final List<Entry> entries = new ArrayList<>();
@@ -32,7 +33,7 @@ final class StrimziIndex {
     }
     for (ManifestSet bundle : bundles) {
       bundle.distinctObjects().stream()
-          .filter(StrimziCluster::isPoolOrTopic)
+          .filter(StrimziCluster::isMemberKind)
           .forEach(object -> assign(new Member(bundle.directory(), object)));
     }
   }
@@ -46,6 +47,7 @@ final class StrimziIndex {
     }
     Comparator<Entry> nearness = Comparator.comparing(
             (Entry entry) -> entry.directory().equals(member.directory()))
+        .thenComparing(entry -> entry.cluster().watchesNamespaceOf(member.object()))
         .thenComparingInt(
             entry -> SiblingBundles.commonDirectoryLength(member.directory(), entry.directory()))
         .thenComparingLong(entry -> countSharedWords(member.directory(), entry.directory()));
@@ -73,7 +75,7 @@ final class StrimziIndex {
     for (Entry entry : entries) {
       if (entry.directory().equals(directory)) {
         members.addAll(membersOutside(directory, entry));
-      } else if (entry.members().stream().anyMatch(each -> each.directory().equals(directory))) {
+      } else if (hasPoolOrTopicIn(directory, entry)) {
         List<K8sObject> pools = membersOutside(directory, entry).stream()
             .filter(StrimziCluster::isPool)
             .toList();
@@ -81,6 +83,12 @@ final class StrimziIndex {
       }
     }
     return new StrimziSiblings(clusters, members);
+  }
+
+  private static boolean hasPoolOrTopicIn(String directory, Entry entry) {
+    return entry.members().stream()
+        .anyMatch(each ->
+            each.directory().equals(directory) && StrimziCluster.isPoolOrTopic(each.object()));
   }
 
   /**

@@ -3,7 +3,9 @@ package io.github.kafkak3s.manifests.strimzi;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,15 +47,52 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
     return isPool(object) || isTopic(object);
   }
 
+  /** Returns whether an object is a node pool, a topic or a user. */
+  public static boolean isMemberKind(K8sObject object) {
+    return isPoolOrTopic(object) || isResource(object, "KafkaUser");
+  }
+
+  /** Returns whether the operator has been told to stop applying changes of a resource. */
+  public static boolean isPaused(K8sObject object) {
+    return "true".equalsIgnoreCase(object.annotations().get("strimzi.io/pause-reconciliation"));
+  }
+
   private static boolean isResource(K8sObject object, String kind) {
     return object.hasKind(kind) && object.group().equals(API_GROUP);
   }
 
   /** Returns a copy that also has those of the given objects that belong to this cluster. */
   public StrimziCluster withMembersFrom(List<K8sObject> objects) {
+    List<K8sObject> candidates =
+        Stream.concat(members.stream(), objects.stream().filter(this::manages)).toList();
+    // Node pools are always in the namespace of their Kafka resource.
+    String namespace = ownOrSharedNamespace(candidates.stream().filter(StrimziCluster::isPool));
     return new StrimziCluster(
         kafka,
-        Stream.concat(members.stream(), objects.stream().filter(this::manages)).toList());
+        candidates.stream()
+            .filter(member -> K8sObject.mayBeSameNamespace(
+                member.namespace(), watchedNamespace(member.kind()).orElse(namespace)))
+            .toList());
+  }
+
+  /**
+   * Returns the namespace of the {@code Kafka} resource, or else the only namespace of its members.
+   * Returns an empty string if the namespace is unknown.
+   */
+  public String namespace() {
+    return ownOrSharedNamespace(
+        members.stream().filter(member -> watchedNamespace(member.kind()).isEmpty()));
+  }
+
+  private String ownOrSharedNamespace(Stream<K8sObject> objects) {
+    List<String> namespaces = objects
+        .map(K8sObject::namespace)
+        .filter(each -> !each.isEmpty())
+        .distinct()
+        .toList();
+    return kafka.namespace().isEmpty() && namespaces.size() == 1
+        ? namespaces.get(0)
+        : kafka.namespace();
   }
 
   /**
@@ -63,10 +102,17 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
   public boolean manages(K8sObject object) {
     return object.group().equals(API_GROUP)
         && kafka.name().equals(object.labels().get(CLUSTER_LABEL))
-        && K8sObject.mayBeSameNamespace(object.namespace(), watchedNamespace(object.kind()));
+        && K8sObject.mayBeSameNamespace(
+            object.namespace(), watchedNamespace(object.kind()).orElse(kafka.namespace()));
   }
 
-  private String watchedNamespace(String kind) {
+  /** Returns whether an object and this cluster both name the same namespace. */
+  public boolean watchesNamespaceOf(K8sObject object) {
+    return !object.namespace().isEmpty()
+        && object.namespace().equals(watchedNamespace(object.kind()).orElseGet(this::namespace));
+  }
+
+  private Optional<String> watchedNamespace(String kind) {
     String watched = switch (kind) {
       case "KafkaTopic" ->
         kafka.node().textAt("spec", "entityOperator", "topicOperator", "watchedNamespace");
@@ -74,7 +120,7 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
         kafka.node().textAt("spec", "entityOperator", "userOperator", "watchedNamespace");
       default -> "";
     };
-    return watched.isEmpty() ? kafka.namespace() : watched;
+    return Optional.of(watched).filter(namespace -> !namespace.isEmpty());
   }
 
   /** Returns {@code spec.kafka}. */
@@ -97,6 +143,10 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
 
   /** Returns whether Strimzi ignores the replicas and the storage in {@code spec.kafka}. */
   public boolean usesNodePools() {
+    if (usesZooKeeper()) {
+      return isEnabled("strimzi.io/node-pools");
+    }
+
     return isEnabled("strimzi.io/node-pools")
         || spec().at("replicas") == null
         || !nodePools().isEmpty();
@@ -125,7 +175,23 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
         .toList();
   }
 
-  public List<K8sObject> users() {
-    return members.stream().filter(member -> member.hasKind("KafkaUser")).toList();
+  /**
+   * Returns the topics that the Topic Operator applies. Of several resources for one topic, the
+   * operator applies the oldest.
+   */
+  public List<StrimziTopic> appliedTopics() {
+    Map<String, StrimziTopic> byName = new LinkedHashMap<>();
+    topics().stream()
+        .filter(StrimziTopic::isManaged)
+        .forEach(topic -> byName.merge(
+            topic.name(), topic, (first, later) -> later.isOlderThan(first) ? later : first));
+    return byName.values().stream().filter(topic -> !isPaused(topic.object())).toList();
+  }
+
+  /** Returns the users that the User Operator applies. */
+  public List<K8sObject> appliedUsers() {
+    return members.stream()
+        .filter(member -> member.hasKind("KafkaUser") && !isPaused(member))
+        .toList();
   }
 }

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * context: a finding about such a resource is reported in the bundle that defines the resource.
  *
  * @param clusters the clusters in other directories that this bundle has pools or topics for
- * @param members the pools and topics in other directories that belong to this bundle's clusters
+ * @param members the pools, topics and users in other directories that belong to this bundle's
+ *     clusters
  */
 public record StrimziSiblings(List<StrimziCluster> clusters, List<K8sObject> members) {
   public static final StrimziSiblings NONE = new StrimziSiblings(List.of(), List.of());
@@ -17,8 +18,17 @@ public record StrimziSiblings(List<StrimziCluster> clusters, List<K8sObject> mem
   /** Returns the clusters that a bundle's objects define or belong to. */
   public List<StrimziCluster> clustersOf(List<K8sObject> objects) {
     return Stream.concat(
-            StrimziCluster.findAllIn(objects).stream().map(own -> own.withMembersFrom(members)),
+            clustersDefinedBy(objects).stream(),
             clusters.stream().map(other -> other.withMembersFrom(objects)))
+        .toList();
+  }
+
+  /**
+   * Returns the clusters that a bundle's objects define, with their members from all directories.
+   */
+  public List<StrimziCluster> clustersDefinedBy(List<K8sObject> objects) {
+    return StrimziCluster.findAllIn(objects).stream()
+        .map(own -> own.withMembersFrom(members))
         .toList();
   }
 

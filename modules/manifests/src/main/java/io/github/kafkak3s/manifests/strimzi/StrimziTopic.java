@@ -1,7 +1,12 @@
 package io.github.kafkak3s.manifests.strimzi;
 
+import io.github.kafkak3s.core.yaml.YamlList;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** A {@code KafkaTopic} resource. */
@@ -20,7 +25,29 @@ public record StrimziTopic(K8sObject object) {
         Optional.of(name()),
         DeclaredTopic.parseCount(specText("partitions")),
         DeclaredTopic.parseCount(specText("replicas")),
-        K8sObject.toStringMap(object.node().at("spec", "config")));
+        config());
+  }
+
+  /** Returns the config properties. Like the Topic Operator, joins list values with commas. */
+  private Map<String, String> config() {
+    Map<String, String> config = new LinkedHashMap<>();
+    for (YamlMap.Entry entry : object.node().entriesAt("spec", "config")) {
+      YamlNode value = entry.value();
+      config.put(
+          entry.name(),
+          value instanceof YamlList ? String.join(",", value.textsAt()) : value.textAt());
+    }
+    return config;
+  }
+
+  /**
+   * Returns whether this resource was created first. A resource without a timestamp counts as new.
+   */
+  boolean isOlderThan(StrimziTopic other) {
+    // The API server writes timestamps in UTC with a fixed width, so they sort as text.
+    String own = object.node().textAt("metadata", "creationTimestamp");
+    String others = other.object.node().textAt("metadata", "creationTimestamp");
+    return !own.isEmpty() && (others.isEmpty() || own.compareTo(others) < 0);
   }
 
   /** Returns whether the Topic Operator applies the resource to Kafka. */

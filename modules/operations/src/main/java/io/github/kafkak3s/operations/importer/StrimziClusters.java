@@ -82,7 +82,7 @@ final class StrimziClusters {
         kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
     List<ImportedNode> nodes = readNodes();
     YamlNode authorization = spec.at("authorization");
-    List<K8sObject> declared = cluster.users();
+    List<K8sObject> declared = cluster.appliedUsers();
     StrimziListeners read = new StrimziListeners(source, nodes, this::addComment);
     List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         read.read(spec),
@@ -259,7 +259,7 @@ final class StrimziClusters {
 
   private Map<String, Map<String, Object>> readTopics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
-    for (StrimziTopic topic : cluster.topics()) {
+    for (StrimziTopic topic : cluster.appliedTopics()) {
       if (topics.putIfAbsent(topic.name(), TopicImporter.toFields(topic.toDeclaredTopic()))
           != null) {
         continue;
