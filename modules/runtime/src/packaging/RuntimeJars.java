@@ -12,12 +12,16 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,8 +34,13 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
 
 /**
- * Builds one jar for each program under {@code src/main/java}. A jar has the classes of the
- * program's package, and the classes of other packages that those classes use.
+ * Builds the jars of each program under {@code src/main/java}. A program has the classes of its
+ * package, and the classes of other packages that those classes use.
+ *
+ * <p>A program that does not fit into one ConfigMap becomes a chain of jars. Only the first jar is
+ * on the class path. The {@code Class-Path} attribute of each jar names the next jar, whose file
+ * name contains its digest, and the main class is in the last jar. The JVM therefore finds the main
+ * class only if every jar of the same build is present, and has opened them all by then.
  *
  * <p>Users commit these jars in their bundles, so the bytes must not depend on the JDK that builds
  * the plugin. The output of javac and of the JDK's zlib differs between JDKs. This program uses
@@ -52,6 +61,14 @@ public final class RuntimeJars {
    */
   private static final String JAVA_RELEASE = "11";
 
+  /** The size limit of a jar's entries. In Base64, such a jar fits into a ConfigMap of 200 kB. */
+  private static final int MAX_JAR_BYTES = 145_000;
+
+  /** The size of the two headers of a zip entry, without the name that both contain. */
+  private static final int ENTRY_HEADER_BYTES = 76;
+
+  private static final int DIGEST_BYTES_IN_NAME = 8;
+
   private static final Map<String, String> MANIFEST_ATTRIBUTES =
       Map.of("node", "Premain-Class: io.github.kafkak3s.node.ReadinessAgent\r\n");
 
@@ -71,7 +88,7 @@ public final class RuntimeJars {
    *
    * @param arguments the source root, a scratch directory, and the module's class output directory
    */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
     Path sources = Path.of(arguments[0]);
     Path classes = Path.of(arguments[1]);
     Path output = Path.of(arguments[2]);
@@ -82,37 +99,79 @@ public final class RuntimeJars {
     try (Stream<Path> packages = Files.list(classes.resolve(ROOT_PACKAGE))) {
       for (Path directory : packages.toList()) {
         String name = directory.getFileName().toString();
-        if (name.equals(SHARED_PACKAGE)) {
-          continue;
+        if (!name.equals(SHARED_PACKAGE)) {
+          writeJars(
+              output.resolve(ROOT_PACKAGE).resolve(name),
+              chain(name, split(entries(classes, directory))));
         }
-        Map<String, byte[]> entries = entries(classes, directory);
-        if (name.equals("backup")) {
-          // Together, these classes exceed the size of a ConfigMap that kubectl can apply.
-          Map<String, byte[]> placement = new TreeMap<>(entries);
-          placement.keySet().removeIf(entry -> !entry.startsWith(ROOT_PACKAGE + "/provision/"));
-          entries.keySet().removeAll(placement.keySet());
-          writeJar(output, "placement", placement);
-        }
-        writeJar(output, name, entries);
       }
     }
   }
 
-  /**
-   * Writes the entries sorted by name, which puts the manifest first, as the jar format requires.
-   */
-  private static void writeJar(Path output, String name, Map<String, byte[]> classes)
-      throws IOException {
+  /** Divides the classes of a program among its jars, with the main class in the last jar. */
+  private static List<Map<String, byte[]>> split(Map<String, byte[]> classes) throws IOException {
+    List<String> names = new ArrayList<>(classes.keySet());
+    names.sort(Comparator.comparing(name -> !hasMainMethod(classes.get(name))));
+    Deque<Map<String, byte[]>> parts = new ArrayDeque<>();
+    int room = 0;
+    for (String name : names) {
+      int size = deflate(classes.get(name)).length + 2 * name.length() + ENTRY_HEADER_BYTES;
+      if (size > room) {
+        parts.addFirst(new TreeMap<>());
+        room = MAX_JAR_BYTES;
+      }
+      parts.getFirst().put(name, classes.get(name));
+      room -= size;
+    }
+    return List.copyOf(parts);
+  }
+
+  /** Looks for the method's name, with its length, and its descriptor in the constant pool. */
+  private static boolean hasMainMethod(byte[] classFile) {
+    String constants = new String(classFile, ISO_8859_1);
+    return constants.contains("\0\4main") && constants.contains("([Ljava/lang/String;)V");
+  }
+
+  /** Returns the linked jars of a program by file name. */
+  private static Map<String, byte[]> chain(String program, List<Map<String, byte[]>> parts)
+      throws IOException, NoSuchAlgorithmException {
+    Map<String, byte[]> jars = new TreeMap<>();
+    String link = "";
+    for (int number = parts.size(); number > 1; number--) {
+      byte[] jar = jar(link, parts.get(number - 1));
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(jar);
+      String name = program + "-" + number + "-"
+          + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES_IN_NAME) + ".jar";
+      jars.put(name, jar);
+      link = "Class-Path: " + name + "\r\n";
+    }
+    jars.put(
+        program + ".jar", jar(MANIFEST_ATTRIBUTES.getOrDefault(program, "") + link, parts.get(0)));
+    return jars;
+  }
+
+  /** Sorts the entries by name, which puts the manifest first, as the jar format requires. */
+  private static byte[] jar(String attributes, Map<String, byte[]> classes) throws IOException {
     Map<String, byte[]> entries = new TreeMap<>(classes);
-    String manifest =
-        "Manifest-Version: 1.0\r\n" + MANIFEST_ATTRIBUTES.getOrDefault(name, "") + "\r\n";
+    String manifest = "Manifest-Version: 1.0\r\n" + attributes + "\r\n";
     entries.put("META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
-    Path jar = output.resolve(ROOT_PACKAGE).resolve(name).resolve(name + ".jar");
-    Files.createDirectories(jar.getParent());
-    byte[] content = zip(entries);
-    // A new modification time would make Maven recompile every module that depends on this module.
-    if (!Files.exists(jar) || !Arrays.equals(content, Files.readAllBytes(jar))) {
-      Files.write(jar, content);
+    return zip(entries);
+  }
+
+  /** Replaces the jars in a directory. */
+  private static void writeJars(Path directory, Map<String, byte[]> jars) throws IOException {
+    for (Path file : files(Files.createDirectories(directory))) {
+      String name = file.getFileName().toString();
+      if (name.endsWith(".jar") && !jars.containsKey(name)) {
+        Files.delete(file);
+      }
+    }
+    for (Map.Entry<String, byte[]> jar : jars.entrySet()) {
+      Path file = directory.resolve(jar.getKey());
+      // A new modification time would make Maven recompile every module that depends on this one.
+      if (!Files.exists(file) || !Arrays.equals(jar.getValue(), Files.readAllBytes(file))) {
+        Files.write(file, jar.getValue());
+      }
     }
   }
 

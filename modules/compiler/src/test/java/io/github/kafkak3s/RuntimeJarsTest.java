@@ -1,8 +1,8 @@
 package io.github.kafkak3s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import java.io.ByteArrayInputStream;
@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
 import java.util.regex.Pattern;
@@ -29,17 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the jars that the build makes from the runtime module. */
 class RuntimeJarsTest {
   private static final int JAVA_11_CLASS_VERSION = 55;
-  private static final Pattern RUNTIME_CLASS = Pattern.compile("io/github/kafkak3s/\\w+/[\\w$-]+");
-
-  /**
-   * The size limit for a Base64-encoded jar. {@code kubectl apply} copies each object into an
-   * annotation, which is limited to 256 KiB.
-   */
-  private static final int MAX_BASE64_LENGTH = 250_000;
+  private static final Pattern RUNTIME_CLASS = Pattern.compile("io/github/kafkak3s(/[\\w$-]+)+");
 
   @ParameterizedTest
   @EnumSource
@@ -47,17 +43,16 @@ class RuntimeJarsTest {
       throws IOException {
     Set<String> contained = new TreeSet<>();
     Set<String> used = new TreeSet<>();
-    readClasses(program, contained, used);
-    assertNotEquals(Set.of(), contained);
-    if (program == BundledProgram.BACKUP) {
-      readClasses(BundledProgram.PLACEMENT, contained, used);
+    for (BundledProgram.Jar jar : program.jars()) {
+      readClasses(jar, contained, used);
     }
+    assertNotEquals(Set.of(), contained);
     assertEquals(used, contained);
   }
 
-  private static void readClasses(BundledProgram program, Set<String> contained, Set<String> used)
+  private static void readClasses(BundledProgram.Jar part, Set<String> contained, Set<String> used)
       throws IOException {
-    try (JarInputStream jar = open(program)) {
+    try (JarInputStream jar = open(part)) {
       for (JarEntry entry = jar.getNextJarEntry(); entry != null; entry = jar.getNextJarEntry()) {
         String name = entry.getName();
         byte[] content = jar.readAllBytes();
@@ -71,15 +66,19 @@ class RuntimeJarsTest {
     }
   }
 
+  /** Kafka's pods and the {@code status} goal each copy a single file. */
   @ParameterizedTest
-  @EnumSource
-  void fitsIntoLastAppliedAnnotation(BundledProgram program) {
-    assertTrue(program.jar().base64().length() < MAX_BASE64_LENGTH);
+  @ValueSource(strings = {"node", "inspect"})
+  void programThatIsCopiedHasOneJar(String program) throws IOException {
+    try (JarInputStream jar =
+        new JarInputStream(Files.newInputStream(CaseFiles.runtimeJar(program)))) {
+      assertFalse(jar.getManifest().getMainAttributes().containsKey(Attributes.Name.CLASS_PATH));
+    }
   }
 
   @Test
   void nodeJarDeclaresReadinessAgent() throws IOException {
-    try (JarInputStream jar = open(BundledProgram.NODE)) {
+    try (JarInputStream jar = open(BundledProgram.NODE.jar())) {
       assertEquals(
           "io.github.kafkak3s.node.ReadinessAgent",
           jar.getManifest().getMainAttributes().getValue("Premain-Class"));
@@ -111,8 +110,7 @@ class RuntimeJarsTest {
             .run(null, null, null, arguments.toArray(String[]::new)));
   }
 
-  private static JarInputStream open(BundledProgram program) throws IOException {
-    return new JarInputStream(
-        new ByteArrayInputStream(Base64.getDecoder().decode(program.jar().base64())));
+  private static JarInputStream open(BundledProgram.Jar jar) throws IOException {
+    return new JarInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(jar.base64())));
   }
 }

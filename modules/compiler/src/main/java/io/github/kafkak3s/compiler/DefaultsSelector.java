@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
 import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -141,7 +142,7 @@ final class DefaultsSelector {
       RenderedCluster rendering, CommittedStatefulSets committed) {
     Cluster cluster = rendering.cluster().orElseThrow();
     Defaults defaults = cluster.defaults();
-    boolean isReleased = defaults.provisioner() != Defaults.ProvisionerVersion.CURRENT
+    boolean isReleased = defaults.provisioner() != ProgramVersion.CURRENT
         || defaults.keepsReleasedJar(BundledProgram.BACKUP);
     return isReleased
         && (cluster.needsProvisioner() && !committed.hasSameProvisioner(rendering.texts())

@@ -49,7 +49,9 @@ class GoldenBundlesTest {
   private static SortedMap<String, String> compileWithJarPlaceholders(Path directory) {
     SortedMap<String, String> texts = GoldenBundles.outputFiles(GoldenBundles.compile(directory));
     for (BundledProgram program : BundledProgram.values()) {
-      texts.replaceAll((name, text) -> text.replace(program.jar().base64(), "BASE64"));
+      for (BundledProgram.Jar jar : program.jars()) {
+        texts.replaceAll((name, text) -> text.replace(jar.base64(), "BASE64"));
+      }
     }
     return texts;
   }

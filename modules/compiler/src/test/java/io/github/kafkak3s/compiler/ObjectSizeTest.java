@@ -32,8 +32,10 @@ class ObjectSizeTest {
               (name, text) -> sizes.merge(name, text.getBytes(UTF_8).length, Math::max)));
     }
     assertTrue(
-        sizes.get("kafka/kafka-backup-program-configmap.yaml") > RESERVE,
+        sizes.get("kafka/kafka-backup-program.2-configmap.yaml") > RESERVE,
         "the jars must be included");
+    sizes.forEach((name, size) ->
+        assertTrue(!name.matches(".*(-program|[.]jar).*") || size <= 200_000, name));
     sizes.values().removeIf(size -> size <= ANNOTATION_LIMIT - RESERVE);
     assertEquals(Map.of(), sizes);
   }

@@ -80,7 +80,7 @@ class ReleasedBundlesTest {
   private Path project;
 
   /** A bundle as a released plugin generated it: one test case at one defaults version. */
-  private record ReleasedBundle(String name, Defaults.Level level) {
+  record ReleasedBundle(String name, Defaults.Level level) {
     static Stream<ReleasedBundle> all() throws IOException {
       return CaseFiles.cases("released").stream()
           .map(directory -> directory.getFileName().toString())
@@ -107,7 +107,7 @@ class ReleasedBundlesTest {
         case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
         case END_TO_END_CASE -> Defaults.Level.CERTIFICATE_RELOAD;
         case BACKUP_CASE, SEVERAL_POOLS_CASE -> Defaults.Level.PROGRAM_CONFIG_MAPS;
-        case UNATTENDED_CASE, "backup-without-topics" -> Defaults.Level.LIVE_READINESS;
+        case UNATTENDED_CASE, "backup-without-topics", "upgrade" -> Defaults.Level.LIVE_READINESS;
         default -> Defaults.Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
@@ -303,6 +303,7 @@ class ReleasedBundlesTest {
     SortedMap<String, String> after = compileToFiles(project);
     Set<String> changed = new TreeSet<>(after.keySet());
     changed.removeIf(name -> name.equals(NOTES_FILE) || after.get(name).equals(before.get(name)));
+    changed.removeIf(name -> name.contains("-provision-program."));
     assertEquals(
         Set.of(
             "orders/kustomization.yaml",
@@ -435,11 +436,13 @@ class ReleasedBundlesTest {
     editKafkaYaml(project, text -> text.replace("partitions: 3", "partitions: 6"));
     SortedMap<String, String> after = compileToFiles(project);
     after.remove(NOTES_FILE);
+    after.keySet().removeIf(name -> name.contains("-provision-program."));
     assertEquals(
         List.of(
             "kafka/kafka-provision-configmap.yaml",
             "kafka/kafka-provision-deployment.yaml",
-            "kafka/kafka-provision-program-configmap.yaml"),
+            "kafka/kafka-provision-program-configmap.yaml",
+            "kafka/kustomization.yaml"),
         changedFiles(before, after));
     assertTrue(after
         .get("kafka/kafka-provision-program-configmap.yaml")
@@ -591,8 +594,8 @@ class ReleasedBundlesTest {
    * Writes a project with the bundle that the released plugin generated, and returns the files in
    * its deploy/ directory.
    */
-  private static SortedMap<String, String> writeReleasedProject(
-      ReleasedBundle released, Path directory) throws IOException {
+  static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
+      throws IOException {
     CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
     if (Files.exists(released.checksumFile())) {
       String expected = Files.readString(released.checksumFile());
@@ -656,8 +659,7 @@ class ReleasedBundlesTest {
         .collect(Collectors.toMap(file -> file, file -> stub));
   }
 
-  private static void editKafkaYaml(Path directory, UnaryOperator<String> change)
-      throws IOException {
+  static void editKafkaYaml(Path directory, UnaryOperator<String> change) throws IOException {
     Path file = directory.resolve("kafka.yaml");
     String text = Files.readString(file);
     String changed = change.apply(text);
@@ -665,19 +667,19 @@ class ReleasedBundlesTest {
     Files.writeString(file, changed);
   }
 
-  private static SortedMap<String, String> compileToFiles(Path directory) {
+  static SortedMap<String, String> compileToFiles(Path directory) {
     return GoldenBundles.outputFiles(compileProject(directory));
   }
 
-  private static CommittedBundles readCommittedBundles(Path directory) {
+  static CommittedBundles readCommittedBundles(Path directory) {
     return CommittedBundles.of(directory.resolve("deploy"), "deploy");
   }
 
-  private static Compilation compileProject(Path directory) {
+  static Compilation compileProject(Path directory) {
     return compileProject(directory, readCommittedBundles(directory));
   }
 
-  private static Compilation compileProject(Path directory, CommittedBundles committed) {
+  static Compilation compileProject(Path directory, CommittedBundles committed) {
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(
         directory, directory.resolve("kafka.yaml"), Optional.of(committed), findings);

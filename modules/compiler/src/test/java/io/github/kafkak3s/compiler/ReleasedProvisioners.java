@@ -4,7 +4,9 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
+import io.github.kafkak3s.compiler.cluster.ProgramVersion;
+import io.github.kafkak3s.compiler.cluster.ReleasedProgram;
+import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -13,6 +15,7 @@ import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,26 +23,42 @@ import java.util.TreeMap;
 final class ReleasedProvisioners {
   private ReleasedProvisioners() {}
 
-  /** Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. */
+  /**
+   * Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. From
+   * defaults version 9, which has more programs, returns all files.
+   */
   static Map<String, String> provisionerFiles(String kafkaYaml, Level level) throws IOException {
-    Defaults defaults = new Defaults(level, level);
-    defaults = defaults.withProvisionerAndJars(
-        defaults.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.INIT_CONTAINER,
-        Map.of(
-            BundledProgram.PROVISION,
-            BundledProgram.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
+    boolean isNewest = level == Level.LIVE_READINESS;
+    Defaults defaults = isNewest ? firstWatcherDefaults() : earlyDefaults(level);
     Map<String, String> files = new TreeMap<>();
     for (KafkaFile file :
         KafkaFileReader.read("kafka.yaml", kafkaYaml, new Findings()).orElseThrow()) {
       RenderedCluster.render(file, defaults, "", new OptionCatalogues())
           .texts()
           .forEach((name, text) -> {
-            if (name.startsWith(file.name() + "-provision")) {
+            if (isNewest || name.startsWith(file.name() + "-provision")) {
               files.put(file.directory() + "/" + name, GeneratedFileMarkers.HEADER + "\n" + text);
             }
           });
     }
     return files;
+  }
+
+  private static Defaults earlyDefaults(Level level) throws IOException {
+    Defaults defaults = new Defaults(level, level);
+    ProgramVersion version =
+        defaults.hasProvisionJob() ? ProgramVersion.JOB : ProgramVersion.INIT_CONTAINER;
+    BundledProgram.Jar jar =
+        BundledProgram.Jar.of("provision.jar", Base64.getDecoder().decode(provisionJar(level)));
+    return defaults.withProvisionerAndJars(
+        version, Map.of(BundledProgram.PROVISION, new ReleasedProgram(version, List.of(jar))));
+  }
+
+  private static Defaults firstWatcherDefaults() throws IOException {
+    Map<String, String> files =
+        CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve("upgrade/deploy"));
+    return ReleasedJars.keepIn(
+        new Defaults(Level.LIVE_READINESS, Level.LIVE_READINESS), files.values(), "");
   }
 
   /**

@@ -2,14 +2,20 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Resources;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarInputStream;
 
 /**
- * The programs that bundles contain as jars. The build compiles each jar from one package in the
- * module {@code runtime}.
+ * The programs that bundles contain as jars. The build compiles each program from one package in
+ * the module {@code runtime}.
  */
 public enum BundledProgram {
   NODE(
@@ -27,11 +33,6 @@ public enum BundledProgram {
       "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
       "restic, and rebuilds deleted topics from them."),
 
-  PLACEMENT(
-      "placement",
-      "has the provisioner's classes that backup.jar uses, mainly to place restored replicas.",
-      "It is a separate jar because both would not fit into one ConfigMap."),
-
   RESTARTER(
       "restarter",
       "replaces outdated Kafka pods one at a time, through Kubernetes' Eviction API.",
@@ -40,12 +41,15 @@ public enum BundledProgram {
   /**
    * A jar, as it is written to a ConfigMap.
    *
+   * @param fileName the file name, which is also the ConfigMap key
    * @param sha256 the digest of the decoded bytes, in hex
    */
-  public record Jar(String base64, String sha256) {
-    public static Jar of(byte[] bytes) {
+  public record Jar(String fileName, String base64, String sha256) {
+    public static Jar of(String fileName, byte[] bytes) {
       return new Jar(
-          Base64.getEncoder().encodeToString(bytes), HexFormat.of().formatHex(Checksum.of(bytes)));
+          fileName,
+          Base64.getEncoder().encodeToString(bytes),
+          HexFormat.of().formatHex(Checksum.of(bytes)));
     }
   }
 
@@ -53,7 +57,7 @@ public enum BundledProgram {
    * Caches the jars so that each is read only once, although every environment of a kafka.yaml
    * needs the same jars.
    */
-  private static final Map<BundledProgram, Jar> JARS = new ConcurrentHashMap<>();
+  private static final Map<BundledProgram, List<Jar>> JARS = new ConcurrentHashMap<>();
 
   private final String packageName;
   private final String purpose;
@@ -67,7 +71,7 @@ public enum BundledProgram {
     return packageName;
   }
 
-  /** Returns the file name, which is also the ConfigMap key. */
+  /** Returns the file name of the first jar. */
   public String fileName() {
     return packageName + ".jar";
   }
@@ -80,10 +84,32 @@ public enum BundledProgram {
     return fileName() + " " + purpose;
   }
 
-  /** Returns the jar that was built with this version of the plugin. */
+  /** Returns the first of the {@link #jars}. Its digest identifies the whole program. */
   public Jar jar() {
-    String resource = "/io/github/kafkak3s/" + packageName + "/" + fileName();
-    return JARS.computeIfAbsent(
-        this, program -> Jar.of(Resources.readBytes(BundledProgram.class, resource)));
+    return jars().get(0);
+  }
+
+  /**
+   * Returns the jars that were built with this version of the plugin. The manifest of each jar
+   * names the next jar.
+   */
+  public List<Jar> jars() {
+    return JARS.computeIfAbsent(this, BundledProgram::readJars);
+  }
+
+  private List<Jar> readJars() {
+    List<Jar> jars = new ArrayList<>();
+    String name = fileName();
+    while (name != null) {
+      byte[] bytes = Resources.readBytes(
+          BundledProgram.class, "/io/github/kafkak3s/" + packageName + "/" + name);
+      jars.add(Jar.of(name, bytes));
+      try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(bytes), false)) {
+        name = jar.getManifest().getMainAttributes().getValue("Class-Path");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return List.copyOf(jars);
   }
 }

@@ -109,8 +109,8 @@ public record Cluster(
   public boolean restarterDeletesStuckJobs() {
     return spec().value(KafkaSpec.RESTARTER)
         && backup().filter(Backup::isScheduled).isPresent()
-        && !defaults.keepsReleasedJar(BundledProgram.BACKUP)
-        && !defaults.keepsReleasedJar(BundledProgram.RESTARTER);
+        && !defaults.versionOf(BundledProgram.BACKUP).isBefore(ProgramVersion.FIRST_WATCHER)
+        && !defaults.versionOf(BundledProgram.RESTARTER).isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   /**
@@ -157,9 +157,9 @@ public record Cluster(
         && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
   }
 
-  /** Returns false if the bundle keeps the provisioner of an earlier release. */
+  /** Returns false if the bundle keeps a provisioner that applies each commit only once. */
   public boolean hasCurrentProvisioner() {
-    return defaults.provisioner() == Defaults.ProvisionerVersion.CURRENT;
+    return !defaults.provisioner().isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   /** Returns whether clients authenticate, and kafka.yaml is the complete list of users. */

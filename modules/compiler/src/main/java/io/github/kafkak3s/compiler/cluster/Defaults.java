@@ -23,10 +23,10 @@ import java.util.Set;
 public record Defaults(
     Level level,
     Level initialLevel,
-    ProvisionerVersion provisioner,
+    ProgramVersion provisioner,
     CommittedQuorumState quorum,
     AdmissionPolicyVersion admissionPolicy,
-    Map<BundledProgram, BundledProgram.Jar> releasedJars) {
+    Map<BundledProgram, ReleasedProgram> releasedJars) {
   /** The defaults of a new cluster. */
   public static final Defaults NEWEST = new Defaults(Level.newest(), Level.newest());
 
@@ -100,25 +100,6 @@ public record Defaults(
     }
   }
 
-  /** The versions of the provisioner, oldest first. */
-  public enum ProvisionerVersion {
-    /** The provisioner runs as a Job, as in defaults versions 1 to 3. */
-    JOB,
-
-    /**
-     * The provisioner is a Deployment that applies the declared state only in an init container, as
-     * in defaults versions 4 to 7.
-     */
-    INIT_CONTAINER,
-    /** The first provisioner with the {@code mover} container, as in defaults version 8. */
-    FIRST_MOVER,
-
-    /** The last provisioner that applies the declared state only once per commit. */
-    ONE_PASS,
-
-    CURRENT
-  }
-
   /**
    * Creates defaults from the two defaults versions alone, without the quorum, jars or admission
    * policy of a committed bundle.
@@ -127,7 +108,7 @@ public record Defaults(
     this(
         level,
         formed,
-        level.hasProvisionJob() ? ProvisionerVersion.JOB : ProvisionerVersion.CURRENT,
+        level.hasProvisionJob() ? ProgramVersion.JOB : ProgramVersion.CURRENT,
         CommittedQuorumState.NONE,
         AdmissionPolicyVersion.CURRENT,
         Map.of());
@@ -160,7 +141,7 @@ public record Defaults(
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
   public Defaults withProvisionerAndJars(
-      ProvisionerVersion newProvisioner, Map<BundledProgram, BundledProgram.Jar> jars) {
+      ProgramVersion newProvisioner, Map<BundledProgram, ReleasedProgram> jars) {
     return new Defaults(
         level, initialLevel, newProvisioner, quorum, admissionPolicy, Map.copyOf(jars));
   }
@@ -171,9 +152,8 @@ public record Defaults(
    */
   public Defaults withCurrentProvisioner() {
     return withProvisionerAndJars(
-        ProvisionerVersion.CURRENT,
-        releasedJarsWithout(
-            BundledProgram.PROVISION, BundledProgram.BACKUP, BundledProgram.PLACEMENT));
+        ProgramVersion.CURRENT,
+        releasedJarsWithout(BundledProgram.PROVISION, BundledProgram.BACKUP));
   }
 
   public Defaults withCurrentRestarter() {
@@ -184,8 +164,8 @@ public record Defaults(
     return new Defaults(level, initialLevel, provisioner, quorum, version, releasedJars);
   }
 
-  private Map<BundledProgram, BundledProgram.Jar> releasedJarsWithout(BundledProgram... programs) {
-    Map<BundledProgram, BundledProgram.Jar> jars = new HashMap<>(releasedJars);
+  private Map<BundledProgram, ReleasedProgram> releasedJarsWithout(BundledProgram... programs) {
+    Map<BundledProgram, ReleasedProgram> jars = new HashMap<>(releasedJars);
     jars.keySet().removeAll(Set.of(programs));
     return Map.copyOf(jars);
   }
@@ -197,12 +177,14 @@ public record Defaults(
     return releasedJars.containsKey(program);
   }
 
-  /**
-   * Returns whether the bundle keeps the backup objects of defaults version 8, the only version
-   * without {@code placement.jar}.
-   */
+  /** Returns the version of a program. A program that the bundle lacks counts as current. */
+  public ProgramVersion versionOf(BundledProgram program) {
+    return keepsReleasedJar(program) ? releasedJars.get(program).version() : ProgramVersion.CURRENT;
+  }
+
+  /** Returns whether the bundle keeps the backup objects of defaults version 8. */
   public boolean keepsFirstBackupJar() {
-    return keepsReleasedJar(BundledProgram.BACKUP) && !keepsReleasedJar(BundledProgram.PLACEMENT);
+    return versionOf(BundledProgram.BACKUP) == ProgramVersion.FIRST_MOVER;
   }
 
   /** Returns whether the bundle uses the given defaults version or a later one. */
@@ -218,7 +200,7 @@ public record Defaults(
   }
 
   public boolean hasProvisionJob() {
-    return provisioner == ProvisionerVersion.JOB;
+    return provisioner == ProgramVersion.JOB;
   }
 
   /**

@@ -7,8 +7,8 @@ import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.Defaults.ProvisionerVersion;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.render.LegacyOutputHooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
     if (!cluster.hasCurrentProvisioner()) {
       downgrades.add(new OnePassProvisioner(cluster));
     }
-    if (defaults.provisioner().compareTo(ProvisionerVersion.FIRST_MOVER) < 0) {
+    if (defaults.provisioner().isBefore(ProgramVersion.FIRST_MOVER)) {
       downgrades.add(new ReleasedProvisioner(cluster));
     }
     if (defaults.keepsFirstBackupJar()) {

@@ -7,9 +7,9 @@
  * version down to the version of the bundle.
  *
  * <p>To change the output for an existing kafka.yaml, change the renderer and undo the change in
- * the class of the newest defaults version, provided that version has not been released. Undo
- * changes to the provisioner in {@code ReleasedProvisioner} instead, because a bundle can get the
- * current provisioner without restarting Kafka. {@code ReleasedBundlesTest} verifies the older
- * output byte for byte.
+ * the class of the newest defaults version, provided that version has not been released. A bundle
+ * can get the current programs without restarting Kafka, so make a change to their objects depend
+ * on {@code Defaults.versionOf} instead. {@code ReleasedBundlesTest} verifies the older output byte
+ * for byte.
  */
 package io.github.kafkak3s.compiler.legacy;

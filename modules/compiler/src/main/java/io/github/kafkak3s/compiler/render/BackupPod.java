@@ -20,7 +20,6 @@ import io.github.kafkak3s.core.yaml.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Builds a pod that runs {@code backup.jar} in the Kafka image. An init container copies the restic
@@ -61,7 +60,9 @@ final class BackupPod {
     this.pod = PodTemplateRenderer.createRestrictedPodSpec(cluster);
     arguments.addAll(List.of(command, MountPaths.CONFIG));
     addReadOnlyVolume(Volumes.configMapVolume("config", settings), MountPaths.CONFIG);
-    addReadOnlyVolume(programVolume(), MountPaths.PROVISIONER_JAR_DIRECTORY);
+    addReadOnlyVolume(
+        JarConfigMapRenderer.renderVolume(cluster, BundledProgram.BACKUP),
+        MountPaths.PROVISIONER_JAR_DIRECTORY);
     addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS_PATH);
     // Provide a large temporary directory, because restic stores the repository index and pending
     // uploads there.
@@ -73,25 +74,6 @@ final class BackupPod {
             Volumes.createVolume("credentials", "secret", Map.of("secretName", secret)),
             CREDENTIALS_PATH));
     mountRepository();
-  }
-
-  /** Returns the jars on the class path. A released {@code backup.jar} needs no other jar. */
-  static List<BundledProgram> programsOf(Cluster cluster) {
-    return cluster.defaults().keepsFirstBackupJar()
-        ? List.of(BundledProgram.BACKUP)
-        : List.of(BundledProgram.BACKUP, BundledProgram.PLACEMENT);
-  }
-
-  private Volume programVolume() {
-    List<String> names = programsOf(cluster).stream()
-        .map(program -> JarConfigMapRenderer.configMapName(cluster, program))
-        .toList();
-    if (names.size() == 1) {
-      return Volumes.configMapVolume("program", names.get(0));
-    }
-    List<?> sources =
-        names.stream().map(name -> Map.of("configMap", Map.of("name", name))).toList();
-    return Volumes.createVolume("program", "projected", Map.of("sources", sources));
   }
 
   /** Returns the repository as restic addresses it inside the pod. */
@@ -203,9 +185,7 @@ final class BackupPod {
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xms32m -Xmx" + backup.heapMebibytes(cluster.pools()) + "m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        programsOf(cluster).stream()
-            .map(program -> MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + program.fileName())
-            .collect(Collectors.joining(":", "CLASSPATH=", "")),
+        "CLASSPATH=" + JarConfigMapRenderer.classPath(cluster, BundledProgram.BACKUP),
         "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
         // Limit restic to two threads, because its memory use grows with the number of threads.
         "GOMAXPROCS=2",

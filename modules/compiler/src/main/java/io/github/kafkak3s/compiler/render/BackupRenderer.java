@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
@@ -52,8 +53,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    */
   void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
     BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
-    BackupPod.programsOf(cluster)
-        .forEach(program -> add.accept(JarConfigMapRenderer.render(cluster, program)));
+    add.accept(JarConfigMapRenderer.render(cluster, BundledProgram.BACKUP));
+    JarConfigMapRenderer.renderAdditional(cluster, BundledProgram.BACKUP).forEach(add);
     if (backup.isScheduled()) {
       Duration interval = backup.spec().interval().orElseThrow();
       HasMetadata configMap = settings.renderBackupConfigMap();
@@ -89,7 +90,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       HasMetadata cronJob,
       Consumer<HasMetadata> add,
       Function<HasMetadata, String> addWithHashedName) {
-    if (keepsReleasedJobs()
+    if (keepsEarlyJobs()
         || cluster.restarterDeletesStuckJobs()
         || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
       add.accept(cronJob);
@@ -182,7 +183,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .buildColocatedWithBroker(cluster.brokers().get(0));
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, retries);
-    if (!keepsReleasedJobs()) {
+    if (!keepsEarlyJobs()) {
       job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     }
     return job;
@@ -200,7 +201,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   private HasMetadata renderJob(ObjectMeta metadata, Map<String, Object> job) {
-    if (!keepsReleasedJobs()) {
+    if (!keepsEarlyJobs()) {
       // An overlay can change the immutable template without changing the hash in the Job's name.
       metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
       metadata.getLabels().putAll(jobLabels());
@@ -219,7 +220,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private HasMetadata renderCronJob(
       String name, String schedule, boolean isSuspended, Map<String, Object> job) {
     Map<String, Object> template = Json.object("spec", job);
-    if (!keepsReleasedJobs()) {
+    if (!keepsEarlyJobs()) {
       template.put("metadata", Map.of("labels", jobLabels()));
     }
     Map<String, Object> spec = Json.object(
@@ -261,8 +262,11 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     return Labels.helperPodLabels(cluster, Labels.BACKUP_LABEL);
   }
 
-  private boolean keepsReleasedJobs() {
-    return cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP);
+  private boolean keepsEarlyJobs() {
+    return cluster
+        .defaults()
+        .versionOf(BundledProgram.BACKUP)
+        .isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   private boolean isClusterStopped() {

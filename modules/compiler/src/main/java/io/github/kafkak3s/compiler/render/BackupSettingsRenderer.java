@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.spec.BackupRepository;
@@ -29,7 +30,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
   ConfigMap renderBackupConfigMap() {
     BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
-    if (keepsReleasedJar()) {
+    if (keepsEarlySettings()) {
       settings.put("firstBroker", cluster.brokers().get(0).podName());
     } else {
       backup.siblingTags().forEach(tag -> settings.put("sibling/" + tag, "true"));
@@ -88,7 +89,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
           .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
       topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
     }
-    if (!keepsReleasedJar()) {
+    if (!keepsEarlySettings()) {
       settings.put(
           "defaultReplicas",
           cluster
@@ -112,7 +113,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     settings.put("repository", BackupPod.resticRepository(backup.repository()));
     settings.put("cluster", clusterTag);
     settings.put("brokers", Integer.toString(cluster.brokers().size()));
-    if (keepsReleasedJar()) {
+    if (keepsEarlySettings()) {
       return settings;
     }
     if (!clusterTag.equals(backup.clusterTag())) {
@@ -126,8 +127,11 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     return settings;
   }
 
-  private boolean keepsReleasedJar() {
-    return cluster.defaults().keepsReleasedJar(BundledProgram.BACKUP);
+  private boolean keepsEarlySettings() {
+    return cluster
+        .defaults()
+        .versionOf(BundledProgram.BACKUP)
+        .isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   private ConfigMap renderConfigMap(String name, Map<String, String> settings) {

@@ -5,14 +5,24 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.cluster.ReleasedProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Renders the ConfigMap of a {@link BundledProgram}, which holds only the jar and its digest. */
+/** Renders the ConfigMaps of a {@link BundledProgram}, each with one jar and its digest. */
 public final class JarConfigMapRenderer {
   public static final String JAR_SHA256_ANNOTATION = "kafka-k3s/jar-sha256";
+
+  private static final String PLACEMENT_DESCRIPTION =
+      "placement.jar has the provisioner's classes that backup.jar uses, mainly to place restored replicas.\n"
+          + "It is a separate jar because both would not fit into one ConfigMap.";
+
+  private static final String MANUAL_REFERENCE =
+      "\nSource, permissions and how to verify the SHA-256:"
+          + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";
 
   private JarConfigMapRenderer() {}
 
@@ -21,28 +31,60 @@ public final class JarConfigMapRenderer {
   }
 
   /**
-   * Returns the jar that a cluster runs. This is the jar of an earlier plugin release if the
-   * committed bundle still uses it, and the current jar otherwise.
+   * Returns the jars that a cluster runs. These are the jars of an earlier plugin release if the
+   * committed bundle still uses them, and the current jars otherwise.
    */
-  public static BundledProgram.Jar selectJar(Cluster cluster, BundledProgram program) {
-    BundledProgram.Jar kept = cluster.defaults().releasedJars().get(program);
-    return kept == null ? program.jar() : kept;
+  private static List<BundledProgram.Jar> selectJars(Cluster cluster, BundledProgram program) {
+    ReleasedProgram kept = cluster.defaults().releasedJars().get(program);
+    return kept == null ? program.jars() : kept.jars();
   }
 
+  /** Returns the first jar of a program, in the version that a cluster runs. */
+  public static BundledProgram.Jar selectJar(Cluster cluster, BundledProgram program) {
+    return selectJars(cluster, program).get(0);
+  }
+
+  /** Returns the ConfigMap of the first jar of a program. */
   public static ConfigMap render(Cluster cluster, BundledProgram program) {
-    BundledProgram.Jar jar = selectJar(cluster, program);
-    ConfigMap map =
-        ConfigMapRenderer.createConfigMap(cluster, configMapName(cluster, program), Map.of());
+    return render(cluster, configMapName(cluster, program), selectJar(cluster, program));
+  }
+
+  private static ConfigMap render(Cluster cluster, String name, BundledProgram.Jar jar) {
+    ConfigMap map = ConfigMapRenderer.createConfigMap(cluster, name, Map.of());
     map.getMetadata().getAnnotations().put(JAR_SHA256_ANNOTATION, jar.sha256());
-    map.setBinaryData(Map.of(program.fileName(), jar.base64()));
+    map.setBinaryData(Map.of(jar.fileName(), jar.base64()));
     return map;
   }
 
   /** Returns the ConfigMaps of all jars of a program except the first. */
   static List<ConfigMap> renderAdditional(Cluster cluster, BundledProgram program) {
-    return program == BundledProgram.BACKUP && !cluster.defaults().keepsFirstBackupJar()
-        ? List.of(render(cluster, BundledProgram.PLACEMENT))
-        : List.of();
+    List<BundledProgram.Jar> jars = selectJars(cluster, program);
+    List<ConfigMap> maps = new ArrayList<>();
+    for (int number = 2; number <= jars.size(); number++) {
+      BundledProgram.Jar jar = jars.get(number - 1);
+      // The dot keeps the name distinct from the ConfigMaps of pools.
+      String name = isPlacementJar(jar)
+          ? cluster.name() + "-placement-program"
+          : configMapName(cluster, program) + "." + number;
+      maps.add(render(cluster, name, jar));
+    }
+    return maps;
+  }
+
+  /** Returns the class path of a program, which omits the jars that a manifest names. */
+  static String classPath(Cluster cluster, BundledProgram program) {
+    return selectJars(cluster, program).stream()
+        .filter(jar -> jar.fileName().equals(program.fileName()) || isPlacementJar(jar))
+        .map(jar -> MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + jar.fileName())
+        .collect(Collectors.joining(":"));
+  }
+
+  private static boolean isPlacementJar(BundledProgram.Jar jar) {
+    return jar.fileName().equals(ReleasedProgram.PLACEMENT_JAR);
+  }
+
+  static Volume renderVolume(Cluster cluster, BundledProgram program) {
+    return renderVolume(cluster, program, configMapName(cluster, program));
   }
 
   /**
@@ -82,13 +124,14 @@ public final class JarConfigMapRenderer {
     if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) == null) {
       return "";
     }
+    if (YamlTrees.valueAt(object, "binaryData", ReleasedProgram.PLACEMENT_JAR) != null) {
+      return PLACEMENT_DESCRIPTION + MANUAL_REFERENCE;
+    }
     for (BundledProgram program : BundledProgram.values()) {
       if (YamlTrees.valueAt(object, "binaryData", program.fileName()) != null) {
-        return program.description()
-            + "\nSource, permissions and how to verify the SHA-256:"
-            + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";
+        return program.description() + MANUAL_REFERENCE;
       }
     }
-    return "";
+    return "This jar is part of a program that does not fit into one ConfigMap." + MANUAL_REFERENCE;
   }
 }

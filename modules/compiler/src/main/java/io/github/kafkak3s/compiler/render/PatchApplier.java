@@ -91,6 +91,11 @@ final class PatchApplier {
       } else if (targetWithSwappedKind(patch).equals(target)) {
         done.add(patch);
         patched = applyJobOrDeploymentPatch(patched, patch, kind.equals("Deployment"));
+      } else if (JarPatches.inherits(target, formatTarget(patch.kind(), patch.name()))) {
+        rendered.add(formatTarget(patch.kind(), patch.name()));
+        // Errors are reported once, for the ConfigMap that the patch names.
+        patched =
+            applyOperations(patched, patch, JarPatches.inheritedOperations(patch), new Findings());
       }
     }
     if (done.isEmpty()) {
@@ -191,7 +196,9 @@ final class PatchApplier {
     for (PatchOperation operation : operations) {
       try {
         rejectUnwritableValue(operation);
-        document = JsonPatch.apply(document, toYamlNode(operation.toTree()));
+        document = JsonPatch.apply(
+            document,
+            toYamlNode(JarPatches.forProjectedVolume(operation, document).toTree()));
         rejectIdentityChange(toYamlNode(object), document);
       } catch (JsonPatch.Failure failure) {
         findings.add(

@@ -116,8 +116,7 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
         PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     pod.setContainers(List.of(renderContainer()));
     pod.setVolumes(List.of(
-        Volumes.configMapVolume(
-            "program", JarConfigMapRenderer.configMapName(cluster, BundledProgram.RESTARTER)),
+        JarConfigMapRenderer.renderVolume(cluster, BundledProgram.RESTARTER),
         Volumes.emptyDirVolume("tmp", "16Mi")));
     return pod;
   }
@@ -131,8 +130,7 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
         // Replace Kafka's default JMX options, so that the pod with the API token opens no port.
         "KAFKA_JMX_OPTS=-XX:+DisableAttachMechanism",
-        "CLASSPATH=" + MountPaths.PROVISIONER_JAR_DIRECTORY + "/"
-            + BundledProgram.RESTARTER.fileName(),
+        "CLASSPATH=" + JarConfigMapRenderer.classPath(cluster, BundledProgram.RESTARTER),
         cluster.image().kind().toolPath("kafka-run-class"),
         "io.github.kafkak3s.restarter.Restarter",
         STATUS_FILE));

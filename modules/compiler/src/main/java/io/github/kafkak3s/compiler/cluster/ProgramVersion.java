@@ -1,0 +1,31 @@
+package io.github.kafkak3s.compiler.cluster;
+
+/**
+ * The versions of the bundled programs, oldest first. The programs are released together, and each
+ * version is named after its provisioner.
+ */
+public enum ProgramVersion {
+  /** The provisioner runs as a Job, as in defaults versions 1 to 3. */
+  JOB,
+
+  /**
+   * The provisioner applies the declared state in an init container, as in defaults versions 4 to
+   * 7.
+   */
+  INIT_CONTAINER,
+
+  /** Adds the {@code mover} container and backups, as in defaults version 8. */
+  FIRST_MOVER,
+
+  /** Adds the restarter. The provisioner still applies the declared state only once per commit. */
+  ONE_PASS,
+
+  /** The provisioner keeps running, and the restarter deletes stuck backup Jobs. */
+  FIRST_WATCHER,
+
+  CURRENT;
+
+  public boolean isBefore(ProgramVersion other) {
+    return compareTo(other) < 0;
+  }
+}
