@@ -8,7 +8,10 @@ import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.proof.Proof;
+import io.github.kafkak3s.lint.scope.KafkaScope;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,6 +60,7 @@ public final class LintRun {
   private int suppressed;
   private int baselined;
   private int files;
+  private int objectsLeftOut;
   private boolean isFailure;
   private EnvironmentAdvice advice = EnvironmentAdvice.NONE;
 
@@ -150,7 +154,8 @@ public final class LintRun {
     List<ObjectFinding> findings = new ArrayList<>();
     List<ObjectFinding> suppressedThere = new ArrayList<>();
     List<ObjectFinding> superseded = new ArrayList<>();
-    for (ObjectFinding each : linter.check(input, superseded)) {
+    KafkaScope scope = linter.scopeOf(input.bundle());
+    for (ObjectFinding each : linter.check(input, scope, superseded)) {
       ObjectFinding found = traceToSource(each, origin);
       if (suppressions.matchAndMarkUsed(found)) {
         suppressedThere.add(found);
@@ -162,19 +167,21 @@ public final class LintRun {
     superseded.forEach(suppressions::matchAndMarkUsed);
     List<Finding> faults = suppressions.invalidOrUnusedSuppressionFindings();
     if (!faults.isEmpty()) {
-      ObjectIndex objects = new ObjectIndex(input.bundle().set());
-      for (Finding fault : faults) {
-        findings.add(
-            traceToSource(objects.toObjectFinding(fault, "", null), origin).withFingerprintKey());
-      }
+      ScopeFilter filter = new ScopeFilter(input.bundle(), scope);
+      faults.stream()
+          .map(each -> filter.locate(each, "", null))
+          .filter(filter::isChecked)
+          .forEach(each -> findings.add(traceToSource(each, origin).withFingerprintKey()));
     }
-    return new BundleFindings(input, findings, suppressedThere, superseded);
+    return new BundleFindings(
+        input, findings, suppressedThere, superseded, scope.countObjectsLeftOut());
   }
 
   /** Adds the findings of a bundle. */
   public void add(BundleFindings bundleFindings, LintSettings settings) {
     ManifestModel bundle = bundleFindings.input().bundle();
     files += bundle.set().texts().size();
+    objectsLeftOut += bundleFindings.objectsLeftOut();
     countRootCauses();
     // Forget the finding keys of earlier bundles. A key includes its bundle's directory, so those
     // keys cannot occur again.
@@ -203,6 +210,11 @@ public final class LintRun {
       }
     }
     countRootCauses();
+  }
+
+  /** Returns the number of objects so far that do not concern Kafka. */
+  public int objectsLeftOut() {
+    return objectsLeftOut;
   }
 
   private static String ruleAndLocationKey(Finding finding) {
@@ -248,7 +260,18 @@ public final class LintRun {
         && !traced.add(
             isTraced
                 ? ruleAndLocationKey(finding) + "\n" + finding.message()
-                : objectFinding.keyIgnoringRenames());
+                : objectFinding.keyIgnoringRenames() + "\n" + topicNameOf(objectFinding));
+  }
+
+  /**
+   * Returns the name of a finding's KafkaTopic. An overlay that renames it creates another topic.
+   */
+  private static String topicNameOf(ObjectFinding found) {
+    return found
+        .object()
+        .filter(StrimziCluster::isTopic)
+        .map(topic -> new StrimziTopic(topic).name())
+        .orElse("");
   }
 
   private ObjectFinding traceToSource(ObjectFinding objectFinding, Origin origin) {

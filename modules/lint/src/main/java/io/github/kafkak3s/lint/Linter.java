@@ -6,7 +6,10 @@ import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.lint.scope.KafkaScope;
+import io.github.kafkak3s.lint.scope.TreeUsage;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.files.SiblingBundles;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -41,6 +45,7 @@ final class Linter {
   private final List<RegisteredRule> rules;
 
   private final OptionCatalogues catalogues = new OptionCatalogues();
+  private final Map<SiblingBundles, TreeUsage> trees = new ConcurrentHashMap<>();
 
   Linter(Collection<? extends RegisteredRule> rules) {
     Map<String, RegisteredRule> byId = new LinkedHashMap<>();
@@ -66,18 +71,31 @@ final class Linter {
     }
   }
 
+  KafkaScope scopeOf(ManifestModel bundle) {
+    return new KafkaScope(
+        bundle,
+        () -> trees.computeIfAbsent(
+            bundle.set().siblings(), tree -> new TreeUsage(tree, catalogues)));
+  }
+
   /**
    * Returns the findings of one bundle, ordered by file, line, column and rule ID.
    *
-   * @param superseded receives the findings hidden by a more specific finding
+   * @param superseded receives the findings that are out of scope or hidden by a more specific
+   *     finding
    */
-  List<ObjectFinding> check(LintInput input, Collection<? super ObjectFinding> superseded) {
-    UnrelatedWorkloads others = new UnrelatedWorkloads(input.bundle(), catalogues);
-    ObjectIndex objects = new ObjectIndex(input.bundle().set());
+  List<ObjectFinding> check(
+      LintInput input, KafkaScope scope, Collection<? super ObjectFinding> superseded) {
+    ScopeFilter filter = new ScopeFilter(input.bundle(), scope);
     HelpVariableRewriter names = new HelpVariableRewriter(input.bundle());
     Map<String, List<ObjectFinding>> byRule = new LinkedHashMap<>();
-    for (Finding fault : input.parseErrors()) {
-      findingsOfRule(fault.rule(), byRule).add(objects.toObjectFinding(fault, "", null));
+    for (Finding error : input.parseErrors()) {
+      ObjectFinding found = filter.locate(error, "", null);
+      if (filter.reportsSyncFailure(found)) {
+        findingsOfRule(error.rule(), byRule).add(found);
+      } else {
+        superseded.add(found);
+      }
     }
     Map<Class<?>, Object> analyses = new HashMap<>();
     for (RegisteredRule rule : rules) {
@@ -85,7 +103,7 @@ final class Linter {
       rule.check().check(input.bundle(), reporter);
       if (!reporter.builders().isEmpty()) {
         findingsOfRule(rule.rule(), byRule)
-            .addAll(buildObjectFindings(reporter.builders(), objects, others, names));
+            .addAll(buildObjectFindings(reporter.builders(), filter, names, superseded));
       }
     }
     removeSuperseded(input, byRule, superseded);
@@ -96,7 +114,7 @@ final class Linter {
       }
     }
     List<ObjectFinding> all = linkToCauses(byRule);
-    all.replaceAll(each -> others.blocksOnlyOtherPrograms(each)
+    all.replaceAll(each -> filter.blocksOnlyOtherPrograms(each)
         ? each.withFinding(each.finding().withImpact(Impact.OTHER_PROGRAM))
         : each);
     if (input.bundle().hasOnlySingleNodeClusters()) {
@@ -124,7 +142,7 @@ final class Linter {
         ManifestModel.of(built.set().withoutKustomizeChanges(), built.context(), catalogues);
     Set<String> known = new HashSet<>();
     new Linter(again)
-        .check(new LintInput(files, input.parseErrors()), new ArrayList<>())
+        .check(new LintInput(files, input.parseErrors()), scopeOf(files), new ArrayList<>())
         .forEach(each -> known.add(each.keyIgnoringRenames()));
     String directory = built.set().directory();
     String builder =
@@ -159,17 +177,20 @@ final class Linter {
 
   private static List<ObjectFinding> buildObjectFindings(
       List<Reporter.FindingBuilder> builders,
-      ObjectIndex objects,
-      UnrelatedWorkloads unrelatedWorkloads,
-      HelpVariableRewriter names) {
+      ScopeFilter filter,
+      HelpVariableRewriter names,
+      Collection<? super ObjectFinding> outOfScope) {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
-      ObjectFinding found = objects
-          .toObjectFinding(
-              each.build(names), each.valueName(), each.object(), unrelatedWorkloads::contains)
-          .withHost(each.host());
-      if (each.isMarkedAsAffectingKafka() || unrelatedWorkloads.concernsKafka(found)) {
+      ObjectFinding found =
+          filter.locate(each.build(names), each.valueName(), each.object()).withHost(each.host());
+      boolean isInScope = each.isMarkedAsFailingSync()
+          ? filter.reportsSyncFailure(found)
+          : filter.concernsKafka(found);
+      if (isInScope || each.isMarkedAsAffectingKafka()) {
         distinct.add(found);
+      } else {
+        outOfScope.add(found);
       }
     }
     List<ObjectFinding> findings = new ArrayList<>(distinct);

@@ -150,13 +150,11 @@ final class ObjectIndex {
    * qualify, prefers those that are related to Kafka.
    */
   ObjectFinding toObjectFinding(
-      Finding finding,
-      String valueName,
-      K8sObject checkedObject,
-      Predicate<Optional<K8sObject>> isUnrelated) {
-    PatchedValue part = patchedValueAt(finding.location(), checkedObject, isUnrelated);
-    Optional<K8sObject> object =
-        part == null ? objectAt(finding.location()) : Optional.of(part.object());
+      Finding finding, String valueName, K8sObject checkedObject, Predicate<K8sObject> isOfKafka) {
+    PatchedValue part = patchedValueAt(finding.location(), checkedObject, isOfKafka);
+    Optional<K8sObject> object = part == null
+        ? objectAt(finding.location()).map(each -> preferChecked(each, checkedObject))
+        : Optional.of(part.object());
     K8sObject kustomization = kustomizations.get(finding.location().file());
     if (finding.location().pointer().startsWith("/secretGenerator/")) {
       // Treat the location as a Secret, so that source excerpts mask its values.
@@ -176,14 +174,25 @@ final class ObjectIndex {
             finding.withLocations(part.originalLocation(), List.of()), valueName, part.object()));
   }
 
+  /** Chooses among objects that several overlays make from the same lines of a base. */
+  private static K8sObject preferChecked(K8sObject found, K8sObject checkedObject) {
+    return checkedObject != null && checkedObject.location().equals(found.location())
+        ? checkedObject
+        : found;
+  }
+
+  /** Returns the object that a location defines or patches. */
+  Optional<K8sObject> objectAtOrPatchedAt(SourceLocation location) {
+    PatchedValue part = patchedValueAt(location, null, object -> false);
+    return part == null ? objectAt(location) : Optional.of(part.object());
+  }
+
   /**
    * Returns the patched value at a location, or null. If the value applies to several objects,
    * prefers the checked object, then an object related to Kafka.
    */
   private PatchedValue patchedValueAt(
-      SourceLocation location,
-      K8sObject checkedObject,
-      Predicate<Optional<K8sObject>> isUnrelated) {
+      SourceLocation location, K8sObject checkedObject, Predicate<K8sObject> isOfKafka) {
     NavigableMap<Position, List<PatchedValue>> ofFile = parts.get(location.file());
     Map.Entry<Position, List<PatchedValue>> last =
         ofFile == null ? null : ofFile.floorEntry(Position.of(location));
@@ -192,7 +201,7 @@ final class ObjectIndex {
     }
     Comparator<PatchedValue> order = Comparator.comparing(
             (PatchedValue part) -> part.object().equals(checkedObject))
-        .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
+        .thenComparing(part -> isOfKafka.test(part.object()));
     // Match by JSON pointer, because all lines of a block scalar share the scalar's pointer.
     return last.getValue().stream()
         .filter(part -> part.location().pointer().equals(location.pointer()))

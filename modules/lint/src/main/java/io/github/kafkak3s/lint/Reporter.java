@@ -99,6 +99,7 @@ public final class Reporter {
     private String about = "";
     private String host = "";
     private boolean affectsKafka;
+    private boolean failsSync;
     private boolean movesData;
 
     private FindingBuilder(K8sObject checked, SourceLocation location, String message) {
@@ -190,11 +191,20 @@ public final class Reporter {
     }
 
     /**
-     * Reports the finding even if it is in a workload that is unrelated to Kafka. Use this for
-     * problems that still affect Kafka or that make the whole sync fail.
+     * Reports the finding whichever object it is in. Use this only if the rule has shown that the
+     * problem affects Kafka or a client's connection to Kafka.
      */
     public FindingBuilder affectsKafka() {
       affectsKafka = true;
+      return this;
+    }
+
+    /**
+     * Marks the problem as one that keeps the object from being applied. It is then also reported
+     * for a client, and for any object that is synced together with Kafka.
+     */
+    public FindingBuilder failsSync() {
+      failsSync = true;
       return this;
     }
 
@@ -222,6 +232,10 @@ public final class Reporter {
 
     String host() {
       return host;
+    }
+
+    boolean isMarkedAsFailingSync() {
+      return failsSync;
     }
 
     boolean isMarkedAsAffectingKafka() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Finds the errors that prevent a Kafka cluster from starting or working. */
 final class StartBlockers {
@@ -74,7 +75,7 @@ final class StartBlockers {
     // survive the failure of one workload.
     List<Workload> zooKeeper =
         ZooKeeperDetector.findWorkloadsUsedBy(found.input().bundle(), cluster.nodes());
-    for (ObjectFinding each : found.findings()) {
+    for (ObjectFinding each : findingsIncludingRejectedImports()) {
       Finding finding = each.finding();
       if (each.object().isPresent()
           && finding.severity() == Severity.ERROR
@@ -91,6 +92,15 @@ final class StartBlockers {
       }
     }
     return affected;
+  }
+
+  /** A rejected object of another directory is reported there, but still stops the pods here. */
+  private List<ObjectFinding> findingsIncludingRejectedImports() {
+    Stream<ObjectFinding> rejected = found.superseded().stream()
+        .filter(each -> each.finding().impact() == Impact.REJECTED)
+        .filter(each ->
+            each.object().filter(found.input().bundle().set()::isImported).isPresent());
+    return Stream.concat(found.findings().stream(), rejected).toList();
   }
 
   private boolean dependsOn(Workload workload, K8sObject object, Impact impact) {

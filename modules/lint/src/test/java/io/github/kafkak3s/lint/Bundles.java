@@ -41,7 +41,8 @@ public final class Bundles {
 
   /** Runs the given rules on a bundle and returns their findings. */
   static List<ObjectFinding> runRules(Collection<RegisteredRule> rules, LintInput input) {
-    return new Linter(rules).check(input, new ArrayList<>());
+    Linter linter = new Linter(rules);
+    return linter.check(input, linter.scopeOf(input.bundle()), new ArrayList<>());
   }
 
   /** Lints a hand-written bundle and adds the results to the run. */

@@ -37,7 +37,7 @@ class KustomizeFailureRankingTest {
     assertTrue(findings.stream().anyMatch(each -> each.finding().impact() == Impact.CANNOT_RUN));
     assertEquals(
         "is not deployed, because the manifests cannot be applied (" + rule + ")",
-        new StartBlockers(new BundleFindings(input, findings, List.of(), List.of()))
+        new StartBlockers(new BundleFindings(input, findings, List.of(), List.of(), 0))
             .describeBlockingErrors(input.bundle().clusters().get(0))
             .orElseThrow());
   }

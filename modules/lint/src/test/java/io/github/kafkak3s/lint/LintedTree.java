@@ -23,6 +23,10 @@ record LintedTree(Path root) {
   }
 
   LintReport lint() {
+    return run().finish(LintSettings.DEFAULT);
+  }
+
+  LintRun run() {
     LintRun run = new LintRun(RegisteredRule.all(), LocalDate.EPOCH, Baseline.empty(), true);
     List<ManifestSource> sources = ManifestSource.findBundles(root, "", new Findings());
     SiblingBundles siblings = new SiblingBundles(sources);
@@ -32,7 +36,7 @@ record LintedTree(Path root) {
       ManifestModel model = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
       Bundles.lint(run, new LintInput(model, parseErrors.sorted()), LintSettings.DEFAULT);
     }
-    return run.finish(LintSettings.DEFAULT);
+    return run;
   }
 
   /**

@@ -83,7 +83,8 @@ class SharedRepositoryTest {
   void reportsLargeObjectOnlyForClientSideApply(boolean isReported, String kind, String spec)
       throws IOException {
     tree.write("apps/events/kafka.yaml", kafka());
-    tree.write("apps/big/map.yaml", configMap("x".repeat(300_000)));
+    tree.write(
+        "apps/big/map.yaml", configMap("x".repeat(300_000)).replace("settings", "kafka-settings"));
     tree.write("gitops/deployer.yaml", gitOps(kind, spec));
     assertEquals(isReported ? "KK9019 WARNING apps/big/map.yaml" : "", tree.findings("KK9019"));
   }
@@ -139,14 +140,14 @@ class SharedRepositoryTest {
       """)
   void showsErrorOfKafkaBeforeErrorOfOtherProgram(String kustomization, String manifest)
       throws IOException {
-    tree.write("app/kustomization.yaml", kustomization);
-    tree.write("app/app.yaml", manifest);
+    tree.write("kafka-ui/kustomization.yaml", kustomization);
+    tree.write("kafka-ui/app.yaml", manifest);
     tree.write(
         "events/kafka.yaml", kafka().replace("FACTOR, value: \"1\"", "FACTOR, value: \"3\""));
 
     LintConsole console = new LintConsole(tree.lint(), "", file -> Optional.empty(), false, "");
 
-    assertTrue(tree.findings(".*").contains("ERROR app/"));
+    assertTrue(tree.findings(".*").contains("ERROR kafka-ui/"));
     assertEquals("KK3006", console.firstShownFinding().orElseThrow().rule().id());
   }
 

@@ -3,8 +3,10 @@ package io.github.kafkak3s.lint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.core.diagnostics.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,8 @@ class StrimziRulesTest {
       config: {min.insync.replicas: 4} | KK3501 ERROR topic.yaml
       replicas: 4 | KK3006 ERROR topic.yaml
       replicas: 1 | KK3503 WARNING topic.yaml
+      replicas: 3, config: {min.insync.replicas: 1} | KK3504 WARNING topic.yaml
+      config: {min.insync.replicas: "1"} | KK3504 WARNING topic.yaml
       """)
   void checksTopicAgainstItsCluster(String spec, String expected) throws IOException {
     tree.write("kafka.yaml", kafka(SOUND), POOL);
@@ -195,6 +199,68 @@ class StrimziRulesTest {
   void checksOwnSettingsOfTopicWithoutCluster() throws IOException {
     tree.write("topic.yaml", topic("replicas: 2, config: {min.insync.replicas: 2}"));
     assertEquals("KK1015 WARNING topic.yaml, KK3501 ERROR topic.yaml", tree.findings(".*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      false | namePrefix: %s-
+      true | namePrefix: %s-
+      false | nameSuffix: -%s
+      false | patches: [{target: {kind: KafkaTopic}, patch: "[{op: add, path: /spec/topicName, value: %s}]"}]
+      """)
+  void namesEachTopicThatOverlaysMakeFromOneBase(boolean isOneBuild, String rename)
+      throws IOException {
+    tree.write("kafka/kafka.yaml", kafka(SOUND), POOL);
+    tree.write("topics/base/topic.yaml", topic("replicas: 1"));
+    tree.write("topics/base/kustomization.yaml", "resources: [topic.yaml]");
+    tree.write(
+        "topics/east/kustomization.yaml", "resources: [../base]\n" + rename.formatted("east"));
+    tree.write(
+        "topics/west/kustomization.yaml", "resources: [../base]\n" + rename.formatted("west"));
+    if (isOneBuild) {
+      tree.write("topics/kustomization.yaml", "resources: [east, west]");
+    }
+
+    List<Finding> found = findingsOf("KK3503");
+
+    assertEquals(2, found.size());
+    assertTrue(
+        found.toString().contains("east") && found.toString().contains("west"), found::toString);
+  }
+
+  private List<Finding> findingsOf(String ruleId) {
+    return tree.lint().findings().stream()
+        .filter(each -> each.rule().id().equals(ruleId))
+        .toList();
+  }
+
+  @Test
+  void reportsClusterWithoutControllers() throws IOException {
+    tree.write("a/kafka.yaml", kafka(SOUND), pool("brokers", 3, "broker", DISK));
+    assertEquals("KK2107 ERROR a/kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
+
+    tree.write("b/pool.yaml", pool("voters", 0, "controller", DISK));
+    assertEquals("KK2107 ERROR a/kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
+
+    tree.write("b/pool.yaml", pool("voters", 3, "controller", DISK));
+    assertEquals("", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      true | KK3006 | default.replication.factor: 2
+      true | KK3006 | offsets.topic.replication.factor: 3
+      true | KK3006 | transaction.state.log.replication.factor: 3
+      true | KK3505 | transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 2
+      true | KK3505 | transaction.state.log.min.isr: 2
+      false | KK3006 | num.partitions: 3
+      false | KK3006 | share.coordinator.state.topic.replication.factor: 3
+      """)
+  void predictsRejectionOnlyForSettingsThatStrimziValidates(
+      boolean isRejected, String ruleId, String config) throws IOException {
+    tree.write("kafka.yaml", kafka(config), pool("one", 1, "broker, controller", DISK));
+
+    assertEquals(isRejected, findingsOf(ruleId).get(0).consequence().startsWith("Strimzi rejects"));
   }
 
   @Test

@@ -6,12 +6,14 @@ import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import io.github.kafkak3s.manifests.strimzi.StrimziPool;
 import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The facts about a Strimzi cluster that lint rules check.
@@ -27,6 +29,12 @@ public record StrimziModel(
     List<StrimziPool> pools,
     boolean hasAllPools,
     List<DeclaredTopic> topics) {
+  private static final Set<String> LIMITED_BY_BROKER_COUNT = Set.of(
+      "default.replication.factor",
+      "offsets.topic.replication.factor",
+      "transaction.state.log.replication.factor",
+      "transaction.state.log.min.isr");
+
   static StrimziModel of(StrimziCluster cluster, ManifestSet set, OptionCatalogues catalogues) {
     List<StrimziPool> declared =
         cluster.usesNodePools() ? cluster.nodePools() : List.of(cluster.inlinePool());
@@ -79,6 +87,17 @@ public record StrimziModel(
     return poolsWith(role).stream()
         .mapToInt(pool -> pool.replicas().orElseThrow())
         .sum();
+  }
+
+  /**
+   * Returns whether the operator rejects the {@code Kafka} resource because of a property. It
+   * compares some explicit replication settings with the number of brokers.
+   */
+  public boolean isRejectedBecauseOf(NodeProperty property) {
+    return hasAllPools
+        && property.isExplicit()
+        && LIMITED_BY_BROKER_COUNT.contains(property.name())
+        && config.longValue(property.name()).orElse(0L) > count(Role.BROKER);
   }
 
   public boolean isSingleNode() {

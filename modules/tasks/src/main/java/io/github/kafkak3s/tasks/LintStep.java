@@ -91,6 +91,15 @@ final class LintStep {
     }
     LintSettings settings = lint.lintExistingManifests(sources);
     lint.addNonBundleFindings(unreadable.sorted(), settings);
+    int leftOut = lint.lintRun().objectsLeftOut();
+    if (leftOut > 0) {
+      module
+          .log()
+          .info(
+              leftOut == 1
+                  ? "Left out 1 object that does not concern Kafka"
+                  : "Left out " + leftOut + " objects that do not concern Kafka");
+    }
     reportOrUpdateBaseline(settings, paths.displayPath(directory), true);
   }
 

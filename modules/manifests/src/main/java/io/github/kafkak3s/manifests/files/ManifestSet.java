@@ -42,7 +42,7 @@ import java.util.TreeMap;
  * @param kustomizations the kustomizations that define which files are included
  * @param kustomizeOutcome the result of evaluating the kustomizations
  * @param importedFiles the content of files in other bundles that contribute objects, by file name
- * @param importingBundles the bundles in other directories that use objects of this set
+ * @param siblings the bundles of the directory tree that this set is part of
  * @param strimziSiblings the related Strimzi resources in other directories
  */
 public record ManifestSet(
@@ -53,7 +53,7 @@ public record ManifestSet(
     List<K8sObject> kustomizations,
     KustomizeOutcome kustomizeOutcome,
     SortedMap<String, String> importedFiles,
-    ImportingBundles importingBundles,
+    SiblingBundles siblings,
     StrimziSiblings strimziSiblings) {
   private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
@@ -152,7 +152,7 @@ public record ManifestSet(
         kustomizations,
         kustomized,
         new TreeMap<>(),
-        ImportingBundles.NONE,
+        SiblingBundles.NONE,
         StrimziSiblings.NONE);
   }
 
@@ -267,11 +267,11 @@ public record ManifestSet(
         kustomizations,
         buildResult,
         newSharedFiles,
-        importingBundles,
+        siblings,
         strimziSiblings);
   }
 
-  ManifestSet withSiblings(ImportingBundles bundles, StrimziSiblings strimziResources) {
+  ManifestSet withSiblings(SiblingBundles bundles, StrimziSiblings strimziResources) {
     return new ManifestSet(
         directory,
         texts,
@@ -375,6 +375,11 @@ public record ManifestSet(
   /** Returns whether an object comes from another directory, which may be applied separately. */
   public boolean isImported(K8sObject object) {
     return importedFiles.containsKey(object.file());
+  }
+
+  /** Returns the objects that are not imported. */
+  public List<K8sObject> ownObjects() {
+    return objects.stream().filter(object -> !isImported(object)).toList();
   }
 
   /** Returns all objects that create pods, in order. */

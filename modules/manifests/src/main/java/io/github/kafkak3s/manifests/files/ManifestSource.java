@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.files;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
+import io.github.kafkak3s.manifests.objects.KafkaMentions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,6 +90,10 @@ public final class ManifestSource {
   /** Returns whether any loaded file contains the given ASCII text. */
   boolean containsText(String word) {
     return loaded.values().stream().anyMatch(file -> file.contains(word));
+  }
+
+  boolean mentionsKafka() {
+    return loaded.values().stream().anyMatch(KafkaMentions::foundIn);
   }
 
   public ManifestSet readManifests(Findings findings) {

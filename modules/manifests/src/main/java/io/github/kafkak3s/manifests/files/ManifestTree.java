@@ -79,10 +79,14 @@ public final class ManifestTree {
     Path full = root.toAbsolutePath().normalize();
     if (full.endsWith(TEMPLATES) && Files.isRegularFile(full.resolveSibling(HELM_CHART_FILE))) {
       skipped.reportHelmChart(full.getParent(), displayName.isEmpty() ? "." : displayName);
+      skipped.reportOtherCharts();
       return List.of();
     }
     visitDirectory(root, displayName, 0);
     visitExternalBases();
+    if (directories.isEmpty()) {
+      skipped.reportOtherCharts();
+    }
     Set<String> parts = new LinkedHashSet<>();
     Set<String> manifests = new HashSet<>();
     directories.forEach((name, directory) -> {

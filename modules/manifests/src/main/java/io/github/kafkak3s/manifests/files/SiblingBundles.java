@@ -1,14 +1,13 @@
 package io.github.kafkak3s.manifests.files;
 
-import io.github.kafkak3s.core.kubernetes.ApiGroups;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
-import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.NetworkPolicy;
+import io.github.kafkak3s.manifests.objects.KafkaMentions;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
-import io.github.kafkak3s.manifests.objects.PersistentVolume;
-import io.github.kafkak3s.manifests.objects.Service;
+import io.github.kafkak3s.manifests.objects.PodAttachment;
+import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Completes a bundle with related objects from other directories of the same tree. Repositories
@@ -35,9 +35,13 @@ import java.util.function.Predicate;
  * <p>A bundle with pods receives the objects that its pods reference by name, from the nearest
  * directory. It also receives objects that select its pods, from parent directories and directories
  * without pods. Every bundle receives the Flux and Argo CD objects that apply its directory. A
- * bundle's own definition always wins. This class is thread-safe.
+ * bundle's own definition always wins. An imported object only resolves references: whether it can
+ * be applied is checked in its own directory. This class is thread-safe.
  */
 public final class SiblingBundles {
+  /** The instance for a bundle that is read alone. */
+  static final SiblingBundles NONE = new SiblingBundles(List.of());
+
   /** The maximum number of bytes to search. Files beyond this limit are not searched. */
   private static final long MAX_SEARCHED_BYTES = 64L << 20;
 
@@ -56,10 +60,6 @@ public final class SiblingBundles {
   /** The maximum number of bundles to search for the pods that use one object. */
   private static final int MAX_IMPORTERS_SEARCHED = 20;
 
-  /** The kinds that select pods by their labels, so that the pods need not name them. */
-  private static final Set<String> SELECTING_KINDS =
-      Set.of("NetworkPolicy", "PodDisruptionBudget", "Service");
-
   private final List<ManifestSource> all = new ArrayList<>();
   private final Set<String> directories = new HashSet<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
@@ -70,22 +70,18 @@ public final class SiblingBundles {
    */
   private final Map<String, List<ManifestSource>> parts = new HashMap<>();
 
+  /** The same bundles, keyed as if the tree had only the pods of bundles that mention Kafka. */
+  private final Map<String, List<ManifestSource>> partsNearKafka = new HashMap<>();
+
   private final Map<String, List<K8sObject>> named = new ConcurrentHashMap<>();
-  private final Map<String, List<ImportableObject>> partsFor = new ConcurrentHashMap<>();
-  private final Map<String, List<ImportableObject>> read = new ConcurrentHashMap<>();
+  private final Map<String, List<PodAttachment>> partsFor = new ConcurrentHashMap<>();
+  private final Map<String, List<K8sObject>> read = new ConcurrentHashMap<>();
   private final Map<String, String> files = new ConcurrentHashMap<>();
-  private final Map<String, List<ManifestSource>> mentioning = new ConcurrentHashMap<>();
+
   private final AtomicInteger reads = new AtomicInteger();
   private List<GitOpsDeployer> deployers;
   private StrimziIndex strimziIndex;
-
-  /**
-   * An object that another bundle may import.
-   *
-   * @param appliesTo a predicate that tests whether the object applies to a workload's pods or
-   *     namespace
-   */
-  private record ImportableObject(K8sObject object, Predicate<Workload> appliesTo) {}
+  private List<K8sObject> strimziResources;
 
   /** Indexes the bundles of one directory tree. */
   public SiblingBundles(Collection<ManifestSource> sources) {
@@ -96,24 +92,67 @@ public final class SiblingBundles {
     all.forEach(source -> directories.add(GitOpsDeployer.normalizePath(source.directory())));
     AtomicLong left = new AtomicLong(MAX_SEARCHED_BYTES);
     all.parallelStream().forEach(source -> source.loadForSearch(left));
-    Set<String> above = new HashSet<>();
     List<ManifestSource> withoutPods = new ArrayList<>();
     for (ManifestSource each : all) {
       if (each.containsText("containers")) {
         withPods.put(each.directory(), each);
-        above.addAll(selfAndAncestors(each.directory()));
       } else {
         withoutPods.add(each);
       }
     }
-    for (ManifestSource each : withoutPods) {
-      for (String directory : selfAndAncestors(each.directory())) {
-        if (above.contains(directory)) {
-          parts.computeIfAbsent(directory, key -> new ArrayList<>()).add(each);
-          break;
-        }
-      }
+    groupByNearestAncestor(withoutPods, withPods.values().stream(), parts);
+    groupByNearestAncestor(
+        withoutPods,
+        withPods.values().stream().filter(ManifestSource::mentionsKafka),
+        partsNearKafka);
+  }
+
+  /** Groups bundles by their nearest ancestor directory that contains one of the anchors. */
+  private static void groupByNearestAncestor(
+      List<ManifestSource> sources,
+      Stream<ManifestSource> anchors,
+      Map<String, List<ManifestSource>> groups) {
+    Set<String> ancestors = new HashSet<>();
+    anchors.forEach(anchor -> ancestors.addAll(selfAndAncestors(anchor.directory())));
+    for (ManifestSource each : sources) {
+      selfAndAncestors(each.directory()).stream()
+          .filter(ancestors::contains)
+          .findFirst()
+          .ifPresent(directory ->
+              groups.computeIfAbsent(directory, key -> new ArrayList<>()).add(each));
     }
+  }
+
+  /** Returns whether the tree has only one bundle. */
+  public boolean isEmpty() {
+    return all.isEmpty();
+  }
+
+  /** Returns every bundle of the tree with its related objects. A large tree is parsed again. */
+  public Stream<ManifestSet> bundles() {
+    boolean isSmall = all.size() <= MAX_PARSED_BUNDLES;
+    return all.stream()
+        .map(source -> isSmall ? source.parseAndCache() : source.readManifests(new Findings()))
+        .map(this::withRelatedObjects);
+  }
+
+  /** Returns whether any file of the tree contains an ASCII text. */
+  public boolean containsText(String text) {
+    return all.stream().anyMatch(each -> each.containsText(text));
+  }
+
+  /** Returns whether the files of the bundle in a directory mention Kafka. */
+  public boolean mentionsKafka(String directory) {
+    return all.stream()
+        .anyMatch(each -> each.directory().equals(directory) && each.mentionsKafka());
+  }
+
+  /** Returns a file name without the leading directories that all bundles share. */
+  public String pathInTree(String file) {
+    return file.substring(all.stream()
+        .mapToInt(each -> commonPathLength(file, each.directory()))
+        .min()
+        .orElse(0));
   }
 
   /** Returns a directory and its ancestors, nearest first. */
@@ -131,9 +170,7 @@ public final class SiblingBundles {
     if (all.isEmpty()) {
       return set;
     }
-    return withImportedObjects(set)
-        .withSiblings(
-            object -> findImporters(set, object), strimziIndex().siblingsOf(set.directory()));
+    return withImportedObjects(set).withSiblings(this, strimziIndex().siblingsOf(set.directory()));
   }
 
   private synchronized StrimziIndex strimziIndex() {
@@ -147,75 +184,129 @@ public final class SiblingBundles {
     return strimziIndex;
   }
 
-  /** Returns the nearest bundles that import an object of the given bundle. */
-  private List<ManifestSet> findImporters(ManifestSet owner, K8sObject object) {
-    boolean isFoundByName = !SELECTING_KINDS.contains(object.kind());
-    return mentioning
-        .computeIfAbsent(isFoundByName ? object.name() : "", this::bundlesWithPodsThatMention)
-        .stream()
-        .filter(source -> !source.directory().equals(owner.directory()))
-        .sorted(
-            Comparator.comparingInt(source -> -commonPathLength(object.file(), source.directory())))
+  /** Returns whether a Service of the given bundle selects the pods of a nearby bundle. */
+  public boolean selectsPodsElsewhere(ManifestSet owner, K8sObject service) {
+    return all.stream()
+        .filter(source -> withPods.containsKey(source.directory())
+            && !source.directory().equals(owner.directory()))
+        .sorted(Comparator.comparingInt(
+            source -> -commonPathLength(service.file(), source.directory())))
         .limit(MAX_IMPORTERS_SEARCHED)
         .map(source -> withImportedObjects(source.parseAndCache()))
-        .filter(set -> set.findAt(object.location()).isPresent())
-        .toList();
+        .anyMatch(set -> set.findAt(service.location()).isPresent());
   }
 
-  private List<ManifestSource> bundlesWithPodsThatMention(String name) {
-    return all.stream()
-        .filter(source -> withPods.containsKey(source.directory()) && source.containsText(name))
-        .toList();
+  /** Returns whether an operator may create a referenced object from a resource of the tree. */
+  public boolean mayCreate(String namespace, ObjectReference reference) {
+    return !isEmpty()
+        && (OperatorNames.isCreatedByStrimzi(strimziResources(), namespace, reference.name())
+            || candidatesFor(reference).stream()
+                .anyMatch(each -> OperatorNames.mayCreate(each, namespace, reference.name())));
+  }
+
+  private synchronized List<K8sObject> strimziResources() {
+    if (strimziResources == null) {
+      strimziResources = all.stream()
+          .filter(source -> source.containsText(StrimziCluster.API_GROUP))
+          .flatMap(source -> objectsOf(source).stream())
+          .toList();
+    }
+    return strimziResources;
   }
 
   private ManifestSet withImportedObjects(ManifestSet set) {
-    Set<K8sObject> found = new LinkedHashSet<>(findObjectsForPods(set));
-    for (GitOpsDeployer deployer : deployers()) {
-      if (!set.texts().containsKey(deployer.object().file())
-          && deploysDirectory(deployer, set.directory())) {
-        found.add(deployer.object());
-      }
-    }
+    List<GitOpsDeployer> ownDeployers = deployers().stream()
+        .filter(deployer -> deploysDirectory(deployer, set.directory()))
+        .toList();
+    Set<K8sObject> found = new LinkedHashSet<>(findObjectsForPods(set, ownDeployers));
+    ownDeployers.forEach(deployer -> found.add(deployer.object()));
+    found.removeIf(object -> set.texts().containsKey(object.file()));
     return found.isEmpty() ? set : set.withImportedObjects(found, sourceTextsOf(found));
   }
 
-  private Set<K8sObject> findObjectsForPods(ManifestSet set) {
+  private Collection<K8sObject> findObjectsForPods(
+      ManifestSet set, List<GitOpsDeployer> ownDeployers) {
     List<Workload> workloads = set.workloads();
     if (workloads.isEmpty()) {
-      return Set.of();
+      return List.of();
     }
-    Set<K8sObject> found = new LinkedHashSet<>();
+    Map<String, K8sObject> found = new LinkedHashMap<>();
+    List<SecretSource> ownSecrets = SecretSource.findAllIn(set.objects());
     for (Workload workload : workloads) {
       String namespace = workload.object().namespace();
       for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
-        if (set.find(reference.kind(), "", reference.name()).isEmpty()) {
-          findNearestObject(set, reference.kind(), namespace, reference.name())
-              .ifPresent(found::add);
+        if (set.find(reference.kind(), "", reference.name()).isEmpty()
+            && !produces(ownSecrets, namespace, reference)) {
+          findNearestObject(set, namespace, reference)
+              .ifPresent(object -> found.putIfAbsent(object.id(), object));
         }
       }
     }
-    int most = Math.min(100, MAX_IMPORTED / withPods.size() + 1);
-    for (String directory : selfAndAncestors(set.directory())) {
-      addApplicableObjects(
-          partsFor.computeIfAbsent(directory, this::importableObjectsFor),
-          set,
-          workloads,
-          most,
-          found);
-      if (!directory.equals(set.directory()) && withPods.containsKey(directory)) {
-        addApplicableObjects(
-            cachedImportableObjects(withPods.get(directory)), set, workloads, most, found);
-      }
+    selfAndAncestors(set.directory()).stream()
+        .flatMap(directory -> attachmentsAt(directory, set))
+        .filter(attachment -> workloads.stream()
+            .filter(attachment.appliesTo())
+            .anyMatch(workload -> isMeantFor(attachment, workload, ownDeployers)))
+        .map(PodAttachment::object)
+        .filter(
+            object -> set.find(object.kind(), object.namespace(), object.name()).isEmpty())
+        .limit(Math.min(100, MAX_IMPORTED / Math.max(1, withPods.size()) + 1))
+        .forEach(object -> found.putIfAbsent(object.id(), object));
+    return found.values();
+  }
+
+  /**
+   * Returns false for an object that covers a whole namespace, if the workload has no namespace and
+   * nothing suggests that it runs there.
+   */
+  private static boolean isMeantFor(
+      PodAttachment attachment, Workload workload, List<GitOpsDeployer> ownDeployers) {
+    String namespace = attachment.object().namespace();
+    return attachment.selectsByLabel()
+        || List.of("", "default", workload.object().namespace()).contains(namespace)
+        || attachment.object().hasKind("Plan")
+        || attachment.object().hasKind("PersistentVolume")
+        || KafkaMentions.foundIn(namespace)
+        || ownDeployers.stream()
+            .flatMap(each -> each.defaultNamespace().stream())
+            .anyMatch(namespace::equals);
+  }
+
+  /** Returns the attachments that a directory offers to a bundle at or below it. */
+  private Stream<PodAttachment> attachmentsAt(String directory, ManifestSet set) {
+    Stream<PodAttachment> shared =
+        partsFor.computeIfAbsent(directory, this::attachmentsOfParts).stream();
+    if (directory.equals(set.directory()) || !withPods.containsKey(directory)) {
+      return shared;
     }
-    return found;
+    return Stream.concat(shared, attachmentsIn(List.of(withPods.get(directory))));
+  }
+
+  private List<PodAttachment> attachmentsOfParts(String directory) {
+    List<ManifestSource> near = parts.getOrDefault(directory, List.of());
+    List<ManifestSource> besideOtherPods =
+        new ArrayList<>(partsNearKafka.getOrDefault(directory, List.of()));
+    besideOtherPods.removeAll(Set.copyOf(near));
+    // Without a selector or a namespace, such an object belongs to the pods beside it.
+    return Stream.concat(
+            attachmentsIn(near),
+            attachmentsIn(besideOtherPods)
+                .filter(each -> each.selectsByLabel()
+                    || !each.object().namespace().isEmpty()
+                    || each.object().hasKind("Namespace")))
+        .toList();
+  }
+
+  private Stream<PodAttachment> attachmentsIn(List<ManifestSource> sources) {
+    return sources.stream().flatMap(each -> PodAttachment.findAllIn(objectsOf(each)).stream());
   }
 
   private synchronized List<GitOpsDeployer> deployers() {
     if (deployers == null) {
       deployers = all.stream()
           .filter(source -> source.containsText("sourceRef") || source.containsText("repoURL"))
-          .flatMap(source -> cachedImportableObjects(source).stream())
-          .flatMap(part -> GitOpsDeployer.findAllIn(part.object()).stream())
+          .flatMap(source -> objectsOf(source).stream())
+          .flatMap(object -> GitOpsDeployer.findAllIn(object).stream())
           .toList();
     }
     return deployers;
@@ -237,24 +328,6 @@ public final class SiblingBundles {
         : deployer.mayPointTo(directory);
   }
 
-  private static void addApplicableObjects(
-      List<ImportableObject> parts,
-      ManifestSet set,
-      List<Workload> workloads,
-      int limit,
-      Set<K8sObject> found) {
-    for (ImportableObject part : parts) {
-      if (found.size() >= limit) {
-        return;
-      }
-      K8sObject object = part.object();
-      if (workloads.stream().anyMatch(part.appliesTo())
-          && set.find(object.kind(), object.namespace(), object.name()).isEmpty()) {
-        found.add(object);
-      }
-    }
-  }
-
   private SortedMap<String, String> sourceTextsOf(Set<K8sObject> found) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (K8sObject object : found) {
@@ -263,36 +336,35 @@ public final class SiblingBundles {
     return texts;
   }
 
-  private static ImportableObject toImportableObject(K8sObject object) {
-    Predicate<Workload> isFor = switch (object.kind()) {
-      case "Namespace" -> workload -> object.name().equals(workload.object().namespace());
-      case "LimitRange", "ResourceQuota" ->
-        workload ->
-            K8sObject.mayBeSameNamespace(object.namespace(), workload.object().namespace());
-      case "NetworkPolicy" -> NetworkPolicy.of(object)::covers;
-      case "PersistentVolume" -> new PersistentVolume(object)::matchesPvcTemplateOf;
-      case "PodDisruptionBudget" -> DisruptionBudget.of(object)::covers;
-      case "Service" -> Service.of(object)::selects;
-      case "Plan" -> workload -> object.group().equals("upgrade.cattle.io");
-      default -> workload -> false;
-    };
-    return new ImportableObject(object, isFor);
-  }
-
   private static boolean isBelow(String directory, String ancestor) {
     return ancestor.isEmpty() || directory.equals(ancestor) || directory.startsWith(ancestor + "/");
   }
 
   /**
-   * Returns the object with the given kind and name that is nearest to the bundle, meaning that its
-   * file path shares the longest prefix with the bundle's directory.
+   * Returns the nearest object that resolves a reference, meaning that its file path shares the
+   * longest prefix with the bundle's directory. An exact namespace breaks a tie.
    */
   private Optional<K8sObject> findNearestObject(
-      ManifestSet set, String kind, String namespace, String name) {
-    return named.computeIfAbsent(kind + "/" + name, key -> findObjectsByName(kind, name)).stream()
+      ManifestSet set, String namespace, ObjectReference reference) {
+    return candidatesFor(reference).stream()
         .filter(object -> K8sObject.mayBeSameNamespace(object.namespace(), namespace)
             && !set.texts().containsKey(object.file()))
-        .max(Comparator.comparingInt(object -> commonPathLength(object.file(), set.directory())));
+        .filter(object -> isTarget(object, reference)
+            || produces(SecretSource.findAllIn(object), namespace, reference))
+        .max(Comparator.comparingInt(
+                (K8sObject object) -> commonPathLength(object.file(), set.directory()))
+            .thenComparing(object -> object.namespace().equals(namespace))
+            .thenComparing(object -> isTarget(object, reference)));
+  }
+
+  private static boolean isTarget(K8sObject object, ObjectReference reference) {
+    return object.hasKind(reference.kind()) && object.name().equals(reference.name());
+  }
+
+  private static boolean produces(
+      List<SecretSource> sources, String namespace, ObjectReference reference) {
+    return reference.kind().equals("Secret")
+        && sources.stream().anyMatch(source -> source.produces(namespace, reference.name()));
   }
 
   private static int commonPathLength(String file, String directory) {
@@ -309,53 +381,33 @@ public final class SiblingBundles {
   }
 
   /**
-   * Returns the objects with the given kind and name. If there are none, returns the custom
-   * resources that mention the name, since an operator may create the object.
+   * Returns the objects of any namespace that a reference may mean, and the custom resources that
+   * mention the name.
    */
-  private List<K8sObject> findObjectsByName(String kind, String name) {
-    List<K8sObject> found = new ArrayList<>();
-    List<K8sObject> makers = new ArrayList<>();
-    int asked = 0;
-    for (ManifestSource each : all) {
-      if (asked < MAX_BUNDLES_SEARCHED_PER_NAME
-          && each.containsText(name)
-          && (each.containsText(kind) || each.containsText("Generator"))) {
-        asked++;
-        for (ImportableObject part : cachedImportableObjects(each)) {
-          K8sObject object = part.object();
-          if (object.hasKind(kind) && object.name().equals(name)) {
-            found.add(object);
-          } else if (!ApiGroups.isBuiltIn(object.group())
-              && !GitOpsDeployer.isGitOpsConfiguration(object)
-              && mentionsName(object, name)) {
-            makers.add(object);
-          }
-        }
-      }
-    }
-    return List.copyOf(found.isEmpty() ? makers : found);
+  private List<K8sObject> candidatesFor(ObjectReference reference) {
+    return named.computeIfAbsent(
+        reference.kind() + "/" + reference.name(),
+        key -> all.stream()
+            .filter(each -> each.containsText(reference.name()))
+            .filter(each ->
+                Stream.of(reference.kind(), "Generator", "secretName").anyMatch(each::containsText))
+            .limit(MAX_BUNDLES_SEARCHED_PER_NAME)
+            .flatMap(each -> objectsOf(each).stream())
+            .filter(object -> isTarget(object, reference)
+                || OperatorNames.mayCreate(object, "", reference.name()))
+            .toList());
   }
 
-  private static boolean mentionsName(K8sObject object, String name) {
-    return object.node().scalarsAt().stream().anyMatch(text -> text.text().equals(name));
+  private List<K8sObject> objectsOf(ManifestSource source) {
+    return read.computeIfAbsent(source.directory(), directory -> readObjects(source));
   }
 
-  private List<ImportableObject> importableObjectsFor(String directory) {
-    return parts.getOrDefault(directory, List.of()).stream()
-        .flatMap(each -> cachedImportableObjects(each).stream())
-        .toList();
-  }
-
-  private List<ImportableObject> cachedImportableObjects(ManifestSource source) {
-    return read.computeIfAbsent(source.directory(), directory -> readImportableObjects(source));
-  }
-
-  private List<ImportableObject> readImportableObjects(ManifestSource source) {
+  private List<K8sObject> readObjects(ManifestSource source) {
     if (reads.incrementAndGet() > MAX_PARSED_BUNDLES) {
       return List.of();
     }
     ManifestSet set = source.parseAndCache();
     files.putAll(set.texts());
-    return set.objects().stream().map(SiblingBundles::toImportableObject).toList();
+    return set.objects();
   }
 }

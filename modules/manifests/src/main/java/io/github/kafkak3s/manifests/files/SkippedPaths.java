@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.objects.KafkaMentions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ final class SkippedPaths {
 
   private final Findings findings;
   private final List<SkippedPath> skipped = new ArrayList<>();
+  private final List<Finding> otherCharts = new ArrayList<>();
 
   private record SkippedPath(Path path, String name, String reason, String help) {}
 
@@ -63,19 +65,32 @@ final class SkippedPaths {
     }
   }
 
-  /** Reports a Helm chart. The finding is a warning if the chart appears to deploy Kafka. */
+  /**
+   * Reports a Helm chart that mentions Kafka. The finding is a warning if the chart appears to
+   * deploy Kafka.
+   */
   void reportHelmChart(Path directory, String name) {
     boolean hasBroker = anyFileMatches(
         directory,
         file -> (file.endsWith("Chart.yaml") ? KAFKA_CHART_NAME : BROKER_TEXT)
             .matcher(readOrEmpty(file))
             .find());
-    findings.add(new Finding(
+    Finding finding = new Finding(
         ManifestRules.NOT_ANALYZED,
         hasBroker ? Severity.WARNING : Severity.INFO,
         SourceLocation.ofFile(name),
         "this Helm chart is not checked, because lint does not render templates",
-        "run the lint goal on the output of helm template"));
+        "run the lint goal on the output of helm template");
+    if (hasBroker || anyFileMatches(directory, file -> KafkaMentions.foundIn(readOrEmpty(file)))) {
+      findings.add(finding);
+    } else {
+      otherCharts.add(finding);
+    }
+  }
+
+  /** Reports the charts that do not mention Kafka, to explain why a tree has no manifests. */
+  void reportOtherCharts() {
+    otherCharts.forEach(findings::add);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.objects;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,6 +32,15 @@ public record DeclaredTopic(
 
   public DeclaredTopic {
     config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
+  }
+
+  /** Names the topic in a finding, together with the object that declares it. */
+  public String quotedName() {
+    if (object.hasKind("KafkaTopic") && name.equals(Optional.of(object.name()))) {
+      return object.quotedName();
+    }
+    return name.map(each -> "the topic " + Texts.quote(each)).orElse("a topic") + " of "
+        + object.quotedName();
   }
 
   /** Returns the topic's own {@code min.insync.replicas}, if it is set. */

@@ -7,8 +7,6 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.kustomize.FileNames;
-import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
 import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.LinkedHashMap;
@@ -22,11 +20,8 @@ public final class NoKustomization implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
     Optional<SourceLocation> location = bundle.bundleLocation();
-    // Skip a bundle without brokers, unless its kustomization has an error and it may be about
-    // Kafka.
-    // That error may be the reason why no brokers were found.
-    if (location.isEmpty()
-        && (set.kustomizeOutcome().problems().isEmpty() || !mayBeAboutKafka(set))) {
+    // An error in the kustomization may be the reason why no brokers were found.
+    if (location.isEmpty() && set.kustomizeOutcome().problems().isEmpty()) {
       return;
     }
     if (set.kustomizations().isEmpty()) {
@@ -61,20 +56,9 @@ public final class NoKustomization implements LintRule {
     }
   }
 
-  /** Returns whether the files mention Kafka, or are an overlay inside a base that was not read. */
-  private static boolean mayBeAboutKafka(ManifestSet set) {
-    boolean isInsideItsBase = set.kustomizations().stream()
-        .map(each -> KustomizeFiles.of(FileNames.parentDirectory(each.file()), each.node()))
-        .flatMap(files -> files.includedResources().stream())
-        .anyMatch(base -> FileNames.isSameOrAncestor(base, set.directory()));
-    return isInsideItsBase
-        || set.texts().entrySet().stream()
-            .anyMatch(file -> file.getKey().contains("kafka") || file.getValue().contains("kafka"));
-  }
-
   private static void report(KustomizeOutcome.Problem problem, Reporter reporter) {
     Reporter.FindingBuilder finding =
-        reporter.at(problem.location(), problem.message()).help(problem.help()).affectsKafka();
+        reporter.at(problem.location(), problem.message()).help(problem.help()).failsSync();
     switch (problem.effect()) {
       case IGNORED -> finding.consequence("Kustomize silently ignores the entry");
       case NEEDS_FILE ->

@@ -22,13 +22,12 @@ public final class TooLargeToApply implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (K8sObject object : bundle.set().objects()) {
-      // An imported object is checked in its own directory, which may have another deployer.
+    for (K8sObject object : bundle.set().ownObjects()) {
       if (addJsonSize(object.node(), 0) > MAX_BYTES
-          && !bundle.set().isImported(object)
           && mayUseClientSideApply(object, bundle.set().deployers())) {
         reporter
             .at(object, object.location(), object.quotedName() + " is larger than 256 KiB")
+            .failsSync()
             .consequence(
                 "kubectl apply and Argo CD copy the whole object into an annotation. The API server rejects it with \"metadata.annotations: Too long: may not be more than 262144 bytes\"")
             .help(

@@ -127,11 +127,11 @@ public final class NodePortRange implements LintRule {
               "the node port %s of %s is not in the range %s to %s"
                   .formatted(number, portUse.service().object().quotedName(), MIN_PORT, MAX_PORT))
           .consequence("the API server rejects the Service")
-          .affectsKafka()
+          .failsSync()
           .help(
               "set nodePort to a port in that range, and use the same port in advertised.listeners");
     } else if (first != null) {
-      reporter
+      Reporter.FindingBuilder report = reporter
           .at(
               portUse.service().object(),
               portUse.location(),
@@ -140,8 +140,11 @@ public final class NodePortRange implements LintRule {
           .consequence(
               "the API server rejects the second Service with \"provided port is already allocated\"")
           .help("set a different nodePort for each port")
-          .affectsKafka()
+          .failsSync()
           .related(first.location(), "the first port");
+      if (reporter.bundle().kafkaWorkloads().stream().anyMatch(first.service()::selects)) {
+        report.affectsKafka();
+      }
     }
     return !isInNodePortRange(number) || first != null;
   }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.options;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
@@ -83,10 +84,13 @@ public final class UnsatisfiableReplication implements ClusterRule {
     Map<String, NodeProperty> tooMany =
         findFactorsAbove(brokers, List.of(config), config.catalogue().release());
     if (!tooMany.isEmpty()) {
-      reportFactors(
+      Reporter.FindingBuilder report = reportFactors(
               tooMany, config.locationForMissingProperty(), describeBrokerCount(brokers), reporter)
           .help("set %s to %s in spec.kafka.config, or add brokers"
               .formatted(String.join(" and ", tooMany.keySet()), brokers));
+      if (tooMany.values().stream().anyMatch(cluster::isRejectedBecauseOf)) {
+        report.impact(Impact.CANNOT_RUN).consequence(ReplicaCounts.STRIMZI_REJECTION);
+      }
     }
     for (DeclaredTopic topic : cluster.topics()) {
       long replicas = topic.replicationFactor().orElse(0L);
@@ -96,7 +100,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 topic.object(),
                 topic.location(),
                 "%s has %s replicas, but the %s"
-                    .formatted(topic.object().quotedName(), replicas, describeBrokerCount(brokers)))
+                    .formatted(topic.quotedName(), replicas, describeBrokerCount(brokers)))
             .consequence(
                 "the Topic Operator cannot create the topic (InvalidReplicationFactorException)")
             .help("set spec.replicas to %s, or add brokers".formatted(brokers));

@@ -4,9 +4,12 @@ import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,6 +30,24 @@ public final class MissingRole implements ClusterRule {
             .anyMatch(listener -> !listener.isController());
     if (cluster.brokers().isEmpty() && meansBrokers) {
       report(reporter, cluster, Role.BROKER, "the cluster has no broker that could store records");
+    }
+  }
+
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    StrimziCluster resources = cluster.resources();
+    if (cluster.hasAllPools()
+        && reporter.hasAllObjectsOfKind("KafkaNodePool")
+        && resources.usesNodePools()
+        && !resources.usesZooKeeper()
+        && cluster.count(Role.CONTROLLER) == 0) {
+      reporter
+          .at(
+              cluster.kafka().location(),
+              "no KafkaNodePool of %s runs a controller"
+                  .formatted(cluster.kafka().quotedName()))
+          .consequence(ReplicaCounts.STRIMZI_REJECTION)
+          .help("add a KafkaNodePool with the role controller and at least one replica");
     }
   }
 

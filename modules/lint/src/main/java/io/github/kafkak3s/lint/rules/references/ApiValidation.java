@@ -153,7 +153,7 @@ public final class ApiValidation implements LintRule {
     reporter
         .at(object, location, "%s is invalid: %s".formatted(object.quotedName(), problem))
         .consequence("the API server rejects the object")
-        .affectsKafka()
+        .failsSync()
         .help(help);
   }
 }

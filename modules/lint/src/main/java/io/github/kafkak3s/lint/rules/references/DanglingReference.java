@@ -6,22 +6,26 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.files.OperatorNames;
 import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
+import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** KK1002: reports references to objects or bootstrap servers that do not exist. */
@@ -62,7 +66,7 @@ public final class DanglingReference implements LintRule {
                     .formatted(mount.volume(), workload.quotedName()))
             .impact(Impact.REJECTED)
             .consequence("the API server rejects the " + workload.object().kind())
-            .affectsKafka()
+            .failsSync()
             .help(UndeclaredMounts.helpText(workload, mount));
       }
       for (ObjectReference reference : ObjectReference.findAllIn(workload)) {
@@ -79,6 +83,9 @@ public final class DanglingReference implements LintRule {
         } else if (isReadable
             && reporter.hasAllObjectsOfKind(reference.kind())
             && !made.contains(reference.name())
+            && !OperatorNames.isCreatedByStrimzi(
+                bundle.set().objects(), namespace, reference.name())
+            && !bundle.set().siblings().mayCreate(namespace, reference)
             && misplaced.findIntendedObject(reference).isEmpty()) {
           reportMissingObject(workload, reference, reporter);
         }
@@ -129,11 +136,26 @@ public final class DanglingReference implements LintRule {
                   : mayLiveOutside || hasNoPeers ? WARNING : ERROR)
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
           .consequence(hasNoPeers ? "the pod has no DNS name" : describeConsequence(reference))
-          .help(
-              mayLiveOutside
-                  ? "create the missing object before the pods start, or add it to the manifests"
-                  : "add the missing object to the manifests, or correct the name");
+          .help(helpForMissingObject(reference, mayLiveOutside, bundle));
     }
+  }
+
+  private static String helpForMissingObject(
+      ObjectReference reference, boolean mayLiveOutside, ManifestModel bundle) {
+    if (!mayLiveOutside) {
+      return "add the missing object to the manifests, or correct the name";
+    }
+    String create = "create the missing object before the pods start, or add it to the manifests";
+    if (!reference.kind().equals("Secret")) {
+      return create;
+    }
+    Set<String> known = new TreeSet<>(bundle.context().externalSecretNames());
+    SecretSource.findAllIn(bundle.set().objects()).forEach(secret -> known.add(secret.name()));
+    known.remove(reference.name());
+    return NearestName.findAmong(reference.name(), known)
+        .map(name -> "correct the name if you mean the Secret %s. Otherwise, %s"
+            .formatted(Texts.quote(name), create))
+        .orElse(create);
   }
 
   private static void reportIfUnusable(

@@ -101,7 +101,7 @@ public final class DuplicateListKey implements LintRule {
         Reporter.FindingBuilder report = reporter
             .at(item.location(), "the %s \"%s\" is defined twice".formatted(description, key))
             .consequence(effect.consequence)
-            .affectsKafka()
+            .failsSync()
             .help((item.at("image") != null ? "rename or " : "") + "remove one of the two entries")
             .related(other.location(), "the first definition");
         if (effect.isAccepted()

@@ -18,7 +18,7 @@ public final class DuplicateObject implements LintRule {
     ManifestSet set = bundle.set();
     boolean isBuilt = set.usesKustomize();
     Map<String, K8sObject> first = new HashMap<>();
-    for (K8sObject object : set.objects()) {
+    for (K8sObject object : set.ownObjects()) {
       if (object.name().isEmpty()) {
         continue;
       }
@@ -29,7 +29,7 @@ public final class DuplicateObject implements LintRule {
             .consequence(
                 "Kustomize, Argo CD and Flux reject the whole directory with \"already registered id\". kubectl apply uses the last definition")
             .help("remove or rename one of the two objects")
-            .affectsKafka()
+            .failsSync()
             .related(other.location(), "the first definition");
         if (!isBuilt) {
           report.markLatent();

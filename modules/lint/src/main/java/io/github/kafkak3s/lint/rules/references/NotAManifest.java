@@ -40,6 +40,7 @@ public final class NotAManifest implements LintRule {
                 stray.location(),
                 "this YAML document is not a Kubernetes object, because it has no " + fields)
             .severity(isMeant ? Severity.ERROR : Severity.INFO)
+            .failsSync()
             .impact(isListed ? Impact.NOT_APPLIED : Impact.REJECTED)
             .consequence(
                 "kubectl rejects the file. Kustomize, Argo CD and Flux reject the whole directory")

@@ -18,10 +18,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** KK1015: reports each part of the bundle that the rules cannot check. */
 public final class NotUnderstood implements LintRule {
   private static final String KAFKA = "kafka";
+
+  /** Matches the names of programs that are installed next to Kafka but run no broker. */
+  private static final Pattern COMPANION = Pattern.compile(
+      "(?i)(?<![a-z])(k?operator|crds?|ui|console|exporter|connect|bridge|registry|cleaner|eventing)(?![a-z])");
+
   private static final String LINT_BUILD_OUTPUT_HELP =
       "run the lint goal on the output of kubectl kustomize";
 
@@ -34,7 +41,7 @@ public final class NotUnderstood implements LintRule {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();
     Set<SourceLocation> reported = new HashSet<>();
     Set<K8sObject> unchecked = UncheckedBrokerCheck.report(bundle, reporter, reported);
-    for (K8sObject object : bundle.set().objects()) {
+    for (K8sObject object : bundle.set().ownObjects()) {
       if (OperatorCreatedObjects.mayCreatePods(object, bundle) && !unchecked.contains(object)) {
         reported.add(object.location());
         unseen
@@ -121,10 +128,11 @@ public final class NotUnderstood implements LintRule {
     }
     List<K8sObject> lost = bundle.set().kustomizeOutcome().unmatchedPatches().stream()
         .filter(patch -> patch.node().at("spec", "template") != null && mentionsKafka(patch.node()))
+        .filter(patch -> !COMPANION.matcher(patch.name()).find())
         .toList();
     for (var external : bundle.set().kustomizeOutcome().externalSources().entrySet()) {
       UnresolvedConstruct absent = external.getKey();
-      if ((!lost.isEmpty() || external.getValue().name().contains(KAFKA))
+      if ((!lost.isEmpty() || mayInstallBrokers(external.getValue().name()))
           && reported.add(absent.location())) {
         String what = lost.isEmpty() ? "Kafka" : lost.get(0).quotedName();
         reportUnresolvedAsWarning(
@@ -132,6 +140,18 @@ public final class NotUnderstood implements LintRule {
       }
     }
     return reported;
+  }
+
+  /**
+   * Judges a URL or a chart name by the last path segment that names a program. For example, the
+   * repository of an operator also has examples of Kafka clusters.
+   */
+  private static boolean mayInstallBrokers(String source) {
+    return Stream.of(source.replaceFirst("\\?.*", "").split("/"))
+        .filter(segment -> segment.contains(KAFKA) || COMPANION.matcher(segment).find())
+        .reduce((earlier, later) -> later)
+        .filter(segment -> !COMPANION.matcher(segment).find())
+        .isPresent();
   }
 
   private static void reportUnresolvedAsWarning(

@@ -32,7 +32,7 @@ public final class RemovedApi implements LintRule {
                     .formatted(version, removed.get().minor(), formatTargetVersion(target)))
             .consequence(
                 "the API server rejects the object with \"no matches for kind\", and the GitOps sync fails")
-            .affectsKafka()
+            .failsSync()
             .help("use " + removed.get().successor());
       } else if (ApiVersions.findRemoval(version, object.kind(), Integer.MAX_VALUE)
           .isEmpty()) {
@@ -56,7 +56,7 @@ public final class RemovedApi implements LintRule {
                       Texts.shortenForDisplay(version), Texts.shortenForDisplay(object.kind())))
           .consequence(
               "the API server rejects the object with \"no matches for kind\", and the GitOps sync fails")
-          .affectsKafka()
+          .failsSync()
           .help(
               isKind
                   ? "write apiVersion: " + served.get().apiVersion()

@@ -28,7 +28,7 @@ public final class SecretNotBase64 implements LintRule {
                     .consequence(
                         "the API server rejects the Secret with \"illegal base64 data\". The GitOps sync fails, and pods that mount the Secret never start")
                     .help("encode the value in base64, or move it from data to stringData")
-                    .affectsKafka()));
+                    .failsSync()));
       }
     }
   }

@@ -73,7 +73,7 @@ public final class SelectorMismatch implements LintRule {
           .consequence(
               "the API server rejects the object (`selector` does not match template `labels`)")
           .help("give the pod template every label of the selector, with the same value")
-          .affectsKafka()
+          .failsSync()
           .related(workload.template().location(), "the pod template");
     }
   }
@@ -156,7 +156,7 @@ public final class SelectorMismatch implements LintRule {
         && (ports.contains(DEFAULT_KAFKA_PORT)
             || mentionsKafka
             || isBootstrapServer(bundle, object))
-        && bundle.set().importingBundles().of(object).isEmpty();
+        && !bundle.set().siblings().selectsPodsElsewhere(bundle.set(), object);
   }
 
   private static boolean isBootstrapServer(ManifestModel bundle, K8sObject service) {

@@ -40,7 +40,7 @@ final class UncheckedBrokerCheck {
       objects.add(lookalike.object());
       reportLookalike(lookalike, reporter);
     }
-    for (K8sObject object : bundle.set().objects()) {
+    for (K8sObject object : bundle.set().ownObjects()) {
       if (installsKafkaChart(object)) {
         objects.add(object);
         reported.add(object.location());

@@ -47,7 +47,7 @@ public final class UnknownManifestField implements LintRule {
             "unknown field %s in %s"
                 .formatted(
                     Texts.shortenForDisplay(TypedValue.path(entry.value())), object.quotedName()))
-        .affectsKafka()
+        .failsSync()
         .consequence(
             "kubectl and server-side apply reject the object. Clients that skip validation silently drop the field")
         .help(

@@ -76,7 +76,7 @@ public final class WrongManifestType implements LintRule {
                     shown,
                     problem))
         .consequence("the API server rejects the object")
-        .affectsKafka();
+        .failsSync();
   }
 
   /**

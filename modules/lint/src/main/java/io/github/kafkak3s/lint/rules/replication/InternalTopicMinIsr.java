@@ -1,13 +1,42 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Fix;
+import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.StrimziModel;
+import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Optional;
 
 /**
  * KK3505: checks the minimum ISR of the internal topics for offsets, transactions and share groups.
  */
 public final class InternalTopicMinIsr implements BrokerSettingsRule {
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    int brokers = cluster.count(Role.BROKER);
+    Optional<NodeProperty> rejected = cluster
+        .config()
+        .findOrDefault("transaction.state.log.min.isr")
+        .filter(cluster::isRejectedBecauseOf);
+    if (rejected.isEmpty() || brokers == 0) {
+      BrokerSettingsRule.super.checkStrimzi(cluster, reporter);
+      return;
+    }
+    long replicas = Math.min(
+        brokers,
+        cluster.config().longValue("transaction.state.log.replication.factor").orElse(1L));
+    reporter
+        .at(
+            rejected.get().keyLocation(),
+            "%s, which is more than the number of brokers (%s)"
+                .formatted(ReplicaCounts.describeSetting(rejected.get()), brokers))
+        .about("transaction.state.log.replication.factor")
+        .impact(Impact.CANNOT_RUN)
+        .consequence(ReplicaCounts.STRIMZI_REJECTION)
+        .help("set transaction.state.log.min.isr=" + Math.max(1, replicas - 1));
+  }
+
   @Override
   public void checkSettings(BrokerSettings settings, Reporter reporter) {
     // Count one broker per pod, even if ids are duplicated. If the ids are unknown, assume there

@@ -88,7 +88,7 @@ public final class NoWriteSlack implements BrokerSettingsRule {
             topic.object(),
             topic.location(),
             "%s has %s replicas, and min.insync.replicas is %s, so no replica may be down"
-                .formatted(topic.object().quotedName(), blocked.replicas(), blocked.minIsr()))
+                .formatted(topic.quotedName(), blocked.replicas(), blocked.minIsr()))
         .consequence(TOPIC_CONSEQUENCE)
         .help("set min.insync.replicas to %s in spec.config of the topic"
             .formatted(blocked.replicas() - 1));
@@ -131,7 +131,7 @@ public final class NoWriteSlack implements BrokerSettingsRule {
    * Returns the broker defaults that a new topic inherits, or empty if the target brokers are
    * unknown or their defaults differ.
    */
-  private static Optional<ReplicaCounts> findInheritedDefaults(
+  static Optional<ReplicaCounts> findInheritedDefaults(
       TopicCreateCommand call, ManifestModel bundle) {
     if (bundle.clusters().size() != 1
         || call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {

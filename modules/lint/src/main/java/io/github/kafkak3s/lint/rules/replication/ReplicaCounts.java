@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param minIsr the minimum number of in-sync replicas for {@code acks=all}
  */
 public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty minIsr) {
+  public static final String STRIMZI_REJECTION =
+      "Strimzi rejects the whole Kafka resource, so it neither creates nor updates the cluster";
+
   static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
   static final String MIN_ISR = "min.insync.replicas";

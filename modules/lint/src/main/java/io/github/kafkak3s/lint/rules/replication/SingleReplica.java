@@ -34,7 +34,7 @@ public final class SingleReplica implements BrokerSettingsRule {
                 topic.object(),
                 topic.location(),
                 "%s has one replica, although the cluster has %s brokers"
-                    .formatted(topic.object().quotedName(), brokers))
+                    .formatted(topic.quotedName(), brokers))
             .severity(Severity.WARNING)
             .consequence(CONSEQUENCE)
             .help((brokers > 2 ? "" : "run a third broker. Then ") + "set spec.replicas to 3"
