@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.ObjectPatch;
+import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.render.RenderedObject;
 import io.github.kafkak3s.compiler.render.Renderer;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
@@ -58,6 +59,9 @@ record RenderedCluster(
     for (RenderedObject object : objects) {
       texts.put(object.fileName(), object.toYaml());
     }
+    cluster.ifPresent(resolved -> texts.computeIfPresent(
+        ProvisionRenderer.deploymentName(resolved) + "-deployment.yaml",
+        (name, yaml) -> ProvisionRenderer.withPasswordSections(resolved, yaml)));
     return new RenderedCluster(file, cluster, objects, texts, findings, notes);
   }
 

@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.cluster.CommittedTopics;
 import io.github.kafkak3s.compiler.cluster.RetentionRequest;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
+import io.github.kafkak3s.compiler.render.NameSections;
 import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.DeclaredTopic;
 import io.github.kafkak3s.compiler.transition.ParentCommit;
@@ -51,8 +52,11 @@ final class TopicHistoryReader {
   private static CommittedTopics readTopics(Collection<String> configMaps) {
     StateFile state = StateFile.scan(configMaps);
     Map<String, List<Topic>> declarations = new HashMap<>();
+    Map<String, StateLine> deletions = new HashMap<>();
     for (StateLine line : state.lines(Kind.TOPIC)) {
-      if (!line.isAbsent()) {
+      if (line.isAbsent()) {
+        deletions.put(line.name(), line);
+      } else {
         declarations.computeIfAbsent(line.name(), name -> new ArrayList<>()).add(toTopic(line));
       }
     }
@@ -70,7 +74,10 @@ final class TopicHistoryReader {
         TopicRetention.strictestOf(pools),
         declarations,
         RetentionRequest.byTopic(state),
-        highestReplicationFactors(state, defaultFactor));
+        highestReplicationFactors(state, defaultFactor),
+        deletions,
+        // The sections came in the same release as the memory.
+        configMaps.stream().anyMatch(NameSections::occurInStateOf));
   }
 
   private static Topic toTopic(StateLine line) {

@@ -14,8 +14,10 @@ import java.util.Set;
  *
  * @param replacedAmount the largest live amount that the provisioner may lower
  * @param id identifies the request in the cluster's list of completed requests
+ * @param isGuarded whether the line has the token {@link StateLine#GUARDED}
  */
-public record RetentionRequest(RetentionLimit limit, long replacedAmount, String id) {
+public record RetentionRequest(
+    RetentionLimit limit, long replacedAmount, String id, boolean isGuarded) {
   /** Returns the requests in a state file by topic, in file order. */
   public static Map<String, Set<RetentionRequest>> byTopic(StateFile state) {
     Map<String, Set<RetentionRequest>> requests = new HashMap<>();
@@ -27,7 +29,7 @@ public record RetentionRequest(RetentionLimit limit, long replacedAmount, String
           requests
               .computeIfAbsent(line.name(), topic -> new LinkedHashSet<>())
               .add(new RetentionRequest(
-                  limit, TopicRetention.parseAmount(amount), settings.get("id")));
+                  limit, TopicRetention.parseAmount(amount), settings.get("id"), line.isGuarded()));
         }
       }
     }
@@ -42,6 +44,7 @@ public record RetentionRequest(RetentionLimit limit, long replacedAmount, String
   /** Returns the request's line in the state file, without a line break. */
   public String toLine(String topic) {
     return "replaces " + topic + " " + limit.token() + "="
-        + TopicRetention.formatAmount(replacedAmount) + " id=" + id;
+        + TopicRetention.formatAmount(replacedAmount) + " id=" + id
+        + (isGuarded ? " " + StateLine.GUARDED : "");
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.cluster;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,7 +32,8 @@ public record TopicHistory(
   public static final TopicHistory NONE =
       new TopicHistory(CommittedTopics.NONE, TreeMap::new, List.of());
 
-  private static final int ID_LENGTH = 12;
+  /** The provisioner recognizes the ids of earlier releases by their length of 12. */
+  private static final int ID_LENGTH = 16;
 
   /**
    * Returns a topic's requests in the next bundle. Earlier requests are carried forward, because
@@ -60,6 +62,20 @@ public record TopicHistory(
       }
     }
     return requests;
+  }
+
+  /** Returns whether the line of an absent topic gets the token {@link StateLine#GUARDED}. */
+  public boolean isDeletionGuarded(Topic topic) {
+    return generated
+        .guardOfDeletion(topic)
+        .or(() -> parents.get().values().stream()
+            .flatMap(parent -> parent.guardOfDeletion(topic).stream())
+            .reduce(Boolean::logicalOr))
+        .orElseGet(this::isRemembered);
+  }
+
+  private boolean isRemembered() {
+    return parents.get().values().stream().anyMatch(CommittedTopics::isRemembered);
   }
 
   /** Returns the highest replication factor that a topic may still have, or 0 for a new topic. */
@@ -124,7 +140,10 @@ public record TopicHistory(
     requests.forEach(earlier -> id.add(earlier.id()));
     parents.get().keySet().forEach(id::add);
     RetentionRequest request = new RetentionRequest(
-        change.limit(), change.before(), id.toHexAndReset().substring(0, ID_LENGTH));
+        change.limit(),
+        change.before(),
+        id.toHexAndReset().substring(0, ID_LENGTH),
+        isRemembered());
     requests.removeIf(earlier -> request.covers(earlier.limit(), earlier.replacedAmount()));
     requests.add(request);
   }

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Renders the provisioner, which applies topics and users to the running cluster. It consists of
@@ -41,7 +43,23 @@ public final class ProvisionRenderer {
   private static final String SMALL_FOOTPRINT_OPTIONS = " -Xms16m -Xmn8m"
       + " -Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory";
 
+  private static final Pattern PASSWORD_SOURCES =
+      Pattern.compile("- name: passwords\n +projected:\n +sources:\n((?: {14}.*\n)++)");
+  private static final Pattern PASSWORD_SOURCE = Pattern.compile(
+      "(?m)^ {14}- secret:\n(?: {15}.*\n)*? +path: \"?([^\"\n]+).*\n(?: {15}.*\n)*+");
+
   private ProvisionRenderer() {}
+
+  /** Groups the users' Secrets in the Deployment's YAML into {@link NameSections}. */
+  public static String withPasswordSections(Cluster cluster, String yaml) {
+    Matcher sources = PASSWORD_SOURCES.matcher(yaml);
+    if (!sources.find()) {
+      return yaml;
+    }
+    return yaml.substring(0, sources.start(1))
+        + new NameSections(cluster).arrange(sources.group(1), PASSWORD_SOURCE, " ".repeat(14))
+        + yaml.substring(sources.end(1));
+  }
 
   /** Returns the name of the Deployment and of the ConfigMap with the desired state. */
   public static String deploymentName(Cluster cluster) {
@@ -64,7 +82,7 @@ public final class ProvisionRenderer {
   static List<ConfigMap> renderConfigMaps(Cluster cluster) {
     List<ConfigMap> maps = new ArrayList<>();
     maps.add(JarConfigMapRenderer.render(cluster, BundledProgram.PROVISION));
-    for (String part : ProvisionState.renderDesiredStateParts(cluster)) {
+    for (String part : StateParts.render(cluster)) {
       maps.add(renderStateConfigMap(cluster, maps.size() - 1, part));
     }
     return maps;

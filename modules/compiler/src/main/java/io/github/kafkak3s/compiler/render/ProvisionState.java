@@ -13,15 +13,15 @@ import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
-import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.net.URLEncoder;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Renders the provisioner's input files: the desired state and the client properties. */
 public final class ProvisionState {
@@ -30,33 +30,10 @@ public final class ProvisionState {
 
   private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_BOOTSTRAP_SERVERS = 3;
-  private static final int MAX_PART_LENGTH = 200_000;
+  static final Pattern TOPIC_OR_USER_LINE =
+      Pattern.compile("(?m)^(?:topic|replaces|shrink|user|allow|deny) (\\S+).*\n");
 
   private ProvisionState() {}
-
-  /**
-   * Splits the desired state into parts that each fit into a ConfigMap. The parts must be small,
-   * because {@code kubectl apply} and Argo CD copy each object into an annotation, and annotations
-   * are limited to 256 KiB.
-   */
-  static List<String> renderDesiredStateParts(Cluster cluster) {
-    List<String> parts = new ArrayList<>();
-    StringBuilder part = new StringBuilder();
-    for (String line : renderDesiredState(cluster).split("(?<=\n)")) {
-      if (part.length() + line.length() > MAX_PART_LENGTH) {
-        parts.add(part.toString());
-        part.setLength(0);
-      }
-      part.append(line);
-    }
-    parts.add(part.toString());
-    if (parts.size() > 1 && cluster.hasCurrentProvisioner()) {
-      // The ConfigMaps are updated one by one. A mix of two commits could lack a user or an ACL.
-      String checksum = new Checksum().add(String.join("", parts)).toHexAndReset();
-      parts.replaceAll(text -> text + "part " + checksum + " " + parts.size() + "\n");
-    }
-    return parts;
-  }
 
   /** Returns the complete desired state as text. */
   public static String renderDesiredState(Cluster cluster) {
@@ -95,6 +72,11 @@ public final class ProvisionState {
     RetentionState.appendState(cluster, text);
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
+      if (topic.isAbsent()
+          && NameSections.areUsedBy(cluster)
+          && cluster.defaults().quorum().topics().isDeletionGuarded(topic)) {
+        text.append(' ').append(StateLine.GUARDED);
+      }
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
       appendSettingsAndNewline(topic.config(), text);
@@ -107,7 +89,7 @@ public final class ProvisionState {
           text.append("login ").append(authenticationMethod(security)).append('\n');
           security.users().forEach(user -> appendUser(user, text));
         });
-    return text.toString();
+    return new NameSections(cluster).arrange(text.toString(), TOPIC_OR_USER_LINE, "");
   }
 
   private static void appendPolicy(Cluster cluster, StringBuilder text) {

@@ -147,12 +147,12 @@ public final class Renderer {
   }
 
   private void addProvisioner() {
-    Checksum checksum = new Checksum();
+    List<String> mounted = new ArrayList<>();
     List<String> states = new ArrayList<>();
     for (ConfigMap map : ProvisionRenderer.renderConfigMaps(cluster)) {
       String name = map.getMetadata().getName();
       Map<String, Object> patched = patches.applyTo(toAdjustedTree(map, Optional.empty()));
-      checksum.add(YamlWriter.write(CanonicalOrder.sortKeys(patched)));
+      mounted.add(YamlWriter.write(CanonicalOrder.sortKeys(patched)));
       addPatchedTree(ObjectOrigin.of(Component.PROVISIONER), name, patched);
       if (!name.equals(ProvisionRenderer.jarConfigMapName(cluster))) {
         states.add(name);
@@ -160,7 +160,7 @@ public final class Renderer {
     }
     addObject(
         Component.PROVISIONER,
-        ProvisionRenderer.renderDeployment(cluster, states, checksum.toHexAndReset()));
+        ProvisionRenderer.renderDeployment(cluster, states, NameSections.checksumsOf(mounted)));
   }
 
   private void addBackup(Backup backup) {

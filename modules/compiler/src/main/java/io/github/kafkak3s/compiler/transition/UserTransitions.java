@@ -25,8 +25,7 @@ record UserTransitions(IndexedBundle before, IndexedBundle after, BreakingChange
     List<String> dropped = users.stream()
         .filter(user -> user.kind() == DifferenceKind.UNDECLARED)
         .map(UserDifference::name)
-        .filter(name -> !after.desiredState().revokesUndeclaredUsers()
-            || after.desiredState().isExempt(name))
+        .filter(name -> !after.desiredState().isRevokedIfUndeclared(name))
         .toList();
     if (!dropped.isEmpty()) {
       breaking.reportChange(

@@ -119,6 +119,12 @@ public final class StateFile {
     return has(Kind.UNDECLARED, "revoke");
   }
 
+  /** Returns whether a user loses its access once kafka.yaml no longer declares it. */
+  public boolean isRevokedIfUndeclared(String user) {
+    return revokesUndeclaredUsers()
+        && !isExempt(has(Kind.LOGIN, "mutual-tls") ? "CN=" + user : user);
+  }
+
   /** Returns whether an exemption matches a principal, which is given without {@code User:}. */
   public boolean isExempt(String name) {
     return byName.getOrDefault(Kind.EXEMPT, Map.of()).keySet().stream().anyMatch(pattern -> {

@@ -87,6 +87,12 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
   /** The setting of a topic or replicate line that holds the replication factor. */
   public static final String REPLICAS = "replicas";
 
+  /**
+   * Marks a request or a deletion that was written for a provisioner that remembers its topics. If
+   * Kafka has lost that memory, the line counts as already applied.
+   */
+  public static final String GUARDED = "guarded";
+
   private static final int MAX_DIGITS = 9;
 
   /** Parses a line. Returns empty for a blank line, a comment, or a line of an unknown kind. */
@@ -116,6 +122,11 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
   /** Returns whether the topic or user is to be deleted. */
   public boolean isAbsent() {
     return arguments.size() > 1 && arguments.get(1).equals("absent");
+  }
+
+  /** Returns whether the line has the token {@link #GUARDED} after its name. */
+  public boolean isGuarded() {
+    return arguments.lastIndexOf(GUARDED) > 0;
   }
 
   /** Returns a new sorted map of the {@code name=value} arguments. */

@@ -1,0 +1,91 @@
+package io.github.kafkak3s.compiler.render;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.core.diagnostics.Checksum;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Splits the desired state into parts that each fit into a ConfigMap. The parts must be small,
+ * because {@code kubectl apply} and Argo CD copy each object into an annotation, and annotations
+ * are limited to 256 KiB.
+ *
+ * <p>The ConfigMaps are updated one by one, and a mix of two commits could lack a user or an ACL.
+ * All parts therefore end with the same {@code part} lines, which have the checksums of the whole
+ * state.
+ */
+final class StateParts {
+  private static final int MAX_PART_LENGTH = 200_000;
+
+  /** Leaves room for an uneven distribution, and for the comments and checksums in every part. */
+  private static final int AVERAGE_PART_LENGTH = 150_000;
+
+  private StateParts() {}
+
+  static List<String> render(Cluster cluster) {
+    String state = ProvisionState.renderDesiredState(cluster);
+    if (state.length() <= MAX_PART_LENGTH) {
+      return List.of(state);
+    }
+    List<String> parts =
+        NameSections.areUsedBy(cluster) ? splitByHash(state) : splitByLength(state);
+    if (!cluster.hasCurrentProvisioner()) {
+      return parts;
+    }
+    String checksums = NameSections.checksumsOf(List.of(state))
+        .lines()
+        .map(line -> NameSections.isMarker(line) ? line : "part " + line + " " + parts.size())
+        .collect(Collectors.joining("\n", "", "\n"));
+    return parts.stream().map(part -> part + checksums).toList();
+  }
+
+  /**
+   * Splits so that an edit moves no other line to another part, unless the number of parts changes.
+   */
+  private static List<String> splitByHash(String state) {
+    List<StringBuilder> parts = Stream.generate(StringBuilder::new)
+        .limit(state.length() / AVERAGE_PART_LENGTH + 1L)
+        .toList();
+    for (String line : state.split("(?<=\n)")) {
+      if (NameSections.isMarker(line)) {
+        parts.forEach(part -> part.append(line));
+      } else {
+        parts.get(Math.floorMod(hashOf(line), parts.size())).append(line);
+      }
+    }
+    return parts.stream().map(StringBuilder::toString).toList();
+  }
+
+  /**
+   * Keeps a topic's lines together, and the cluster's lines in the first part. One user's ACLs can
+   * fill several parts.
+   */
+  private static int hashOf(String line) {
+    Matcher entry = ProvisionState.TOPIC_OR_USER_LINE.matcher(line);
+    if (!entry.matches()) {
+      return 0;
+    }
+    String key = line.startsWith("allow ") || line.startsWith("deny ") ? line : entry.group(1);
+    return ByteBuffer.wrap(Checksum.of(key.getBytes(UTF_8))).getInt();
+  }
+
+  private static List<String> splitByLength(String state) {
+    List<String> parts = new ArrayList<>();
+    StringBuilder part = new StringBuilder();
+    for (String line : state.split("(?<=\n)")) {
+      if (part.length() + line.length() > MAX_PART_LENGTH) {
+        parts.add(part.toString());
+        part.setLength(0);
+      }
+      part.append(line);
+    }
+    parts.add(part.toString());
+    return parts;
+  }
+}
