@@ -3,11 +3,9 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -30,7 +28,6 @@ import java.util.regex.Pattern;
 public final class ProvisionRenderer {
   public static final String PROVISION_CONTAINER_NAME = "provision";
 
-  private static final String REPORT_DIRECTORY = MountPaths.TMP + "/provision";
   static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
 
   private static final String JVM_OPTIONS =
@@ -120,16 +117,13 @@ public final class ProvisionRenderer {
   private static Container renderWatchingContainer(Cluster cluster) {
     Container container = renderContainer(cluster, MountPaths.CONFIG);
     container.setCommand(buildCommand(cluster, JVM_OPTIONS + SMALL_FOOTPRINT_OPTIONS));
-    container.getCommand().add("--watch=" + REPORT_DIRECTORY);
+    container.getCommand().add("--watch=" + ProvisionerHealth.REPORT_DIRECTORY);
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "128Mi"),
         Pool.helperLimits(cluster.pools(), "500m", "256Mi")));
     // Any value keeps kafka-run-class.sh from starting the JMX agent.
     container.setEnv(List.of(new EnvVar("KAFKA_JMX_OPTS", "-XX:-UsePerfData", null)));
-    Probe probe = new Probe();
-    probe.setExec(
-        new ExecAction(List.of("/bin/sh", "-c", "test -f " + REPORT_DIRECTORY + "/ready")));
-    container.setReadinessProbe(Probes.applyTimings(probe, 5, 10, 2));
+    ProvisionerHealth.addProbes(cluster, container);
     return container;
   }
 

@@ -158,9 +158,13 @@ public final class Renderer {
         states.add(name);
       }
     }
-    addObject(
-        Component.PROVISIONER,
-        ProvisionRenderer.renderDeployment(cluster, states, NameSections.checksumsOf(mounted)));
+    Map<String, Object> deployment = patches.applyTo(toAdjustedTree(
+        ProvisionRenderer.renderDeployment(cluster, states, NameSections.checksumsOf(mounted)),
+        Optional.empty()));
+    addPatchedTree(
+        ObjectOrigin.of(Component.PROVISIONER),
+        ProvisionRenderer.deploymentName(cluster),
+        ProvisionerHealth.withAccessContainer(cluster, deployment));
   }
 
   private void addBackup(Backup backup) {
