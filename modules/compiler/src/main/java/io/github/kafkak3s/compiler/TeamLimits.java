@@ -21,26 +21,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks that a team file keeps to the prefixes that kafka.yaml sets for it. Access is checked on
  * the resolved ACLs, so the limit covers every field that grants access.
  */
-final class TeamLimits {
+public final class TeamLimits {
   private final IncludeSpec include;
   private final Allow allow;
-  private final List<String> prefixes;
+  private final TeamPrefixes prefixes;
   private final Findings findings;
 
-  private TeamLimits(IncludeSpec include, Findings findings) {
+  private TeamLimits(KafkaFile file, IncludeSpec include, Findings findings) {
     this.include = include;
     this.allow = include.value(IncludeSpec.ALLOW);
-    this.prefixes = include.value(IncludeSpec.PREFIXES).stream()
-        .map(prefix -> prefix.value().replace("*", ""))
-        .toList();
+    this.prefixes = new TeamPrefixes(file, include);
     this.findings = findings;
   }
 
@@ -50,7 +47,7 @@ final class TeamLimits {
     Map<String, TeamLimits> limitsByFile = new HashMap<>();
     for (TeamFile team : file.teamFiles()) {
       if (team.include().find(IncludeSpec.PREFIXES).isPresent()) {
-        limitsByFile.put(team.name(), new TeamLimits(team.include(), rendering.findings()));
+        limitsByFile.put(team.name(), new TeamLimits(file, team.include(), rendering.findings()));
       }
     }
     for (YamlMap.Entry topic : file.tree().entriesAt("spec", "topics")) {
@@ -70,10 +67,40 @@ final class TeamLimits {
     }
   }
 
+  /** Returns whether the files of an include may declare a topic. */
+  public static boolean mayDeclareTopic(KafkaFile file, IncludeSpec include, String topic) {
+    return include.find(IncludeSpec.PREFIXES).isEmpty()
+        || new TeamLimits(file, include, new Findings()).isOwnTopic(topic);
+  }
+
+  /**
+   * Returns the narrowest field of {@code allow} that an ACL needs; empty if the team may grant it.
+   */
+  public static Optional<String> missingAllowField(
+      KafkaFile file, IncludeSpec include, User.Permission permission) {
+    if (include.find(IncludeSpec.PREFIXES).isEmpty()
+        || include.value(IncludeSpec.ALLOW).value(Allow.SUPER_USER)
+        || new TeamLimits(file, include, new Findings()).mayGrant(permission)) {
+      return Optional.empty();
+    }
+    if (!permission.resource().equals("cluster")) {
+      return Optional.of(exceptionsFor(permission).get(0).name());
+    }
+    return Optional.of(
+        Allow.CLUSTER_OPERATIONS.contains(permission.operation())
+            ? Allow.CLUSTER.name()
+            : Allow.SUPER_USER.name());
+  }
+
+  private boolean isOwnTopic(String name) {
+    return prefixes.covers(name) || isListed(Allow.TOPICS, name);
+  }
+
   private void checkTopic(YamlMap.Entry topic) {
-    if (!hasPrefix(topic.name()) && !isListed(Allow.TOPICS, topic.name())) {
+    if (!isOwnTopic(topic.name())) {
       report(
           topic.keyLocation(),
+          topic.name(),
           "declare the topic " + Texts.quote(topic.name()),
           "rename the topic",
           addTo(Allow.TOPICS, topic.name()));
@@ -89,6 +116,7 @@ final class TeamLimits {
     if (!isOwnUserName(user.name())) {
       report(
           declaration.location(),
+          user.name(),
           "declare the user " + Texts.quote(user.name()),
           "rename the user",
           addTo(Allow.USERS, user.name()));
@@ -100,7 +128,11 @@ final class TeamLimits {
     Located<Boolean> superUser = declaration.value().get(UserSpec.SUPER_USER);
     if (superUser.value() && !user.isAbsent()) {
       report(
-          superUser.location(), "declare a super user", "remove superUser", "set allow.superUser");
+          superUser.location(),
+          "*",
+          "declare a super user",
+          "remove superUser",
+          "set allow.superUser");
       return;
     }
     Set<List<String>> reportedResources = new HashSet<>();
@@ -127,7 +159,7 @@ final class TeamLimits {
       case "cluster" -> isListed(Allow.CLUSTER, permission.operation());
       case "group" -> isOwnUserName(pattern) || isListed(Allow.GROUPS, pattern);
       default ->
-        hasPrefix(pattern)
+        prefixes.covers(pattern)
             || exceptionsFor(permission).stream().anyMatch(field -> isListed(field, pattern));
     };
   }
@@ -146,27 +178,15 @@ final class TeamLimits {
     };
   }
 
-  /**
-   * Returns whether the team may use a name for a user or group. The prefix "shop." includes
-   * "shop".
-   */
   private boolean isOwnUserName(String name) {
-    return hasPrefix(name)
-        || isListed(Allow.USERS, name)
-        || Stream.of(".", "-", "_").anyMatch(separator -> prefixes.contains(name + separator));
-  }
-
-  private boolean hasPrefix(String nameOrPattern) {
-    return prefixes.stream().anyMatch(nameOrPattern::startsWith);
+    return prefixes.coversUserOrGroup(name) || isListed(Allow.USERS, name);
   }
 
   /** Returns whether one item of a field covers every name that a pattern matches. */
   private boolean isListed(Field<Allow, List<Located<String>>> field, String nameOrPattern) {
     return allow.value(field).stream()
         .map(Located::value)
-        .anyMatch(item -> item.endsWith("*")
-            ? nameOrPattern.startsWith(item.substring(0, item.length() - 1))
-            : nameOrPattern.equals(item));
+        .anyMatch(item -> TeamPrefixes.matches(item, nameOrPattern));
   }
 
   private void reportPermission(User.Permission permission, SourceLocation location) {
@@ -175,6 +195,7 @@ final class TeamLimits {
     if (permission.resource().equals("cluster")) {
       report(
           location,
+          "*",
           grant,
           "remove the ACL",
           Allow.CLUSTER_OPERATIONS.contains(operation)
@@ -184,6 +205,7 @@ final class TeamLimits {
     }
     report(
         location,
+        permission.pattern(),
         grant + " " + Texts.quote(permission.pattern()),
         "remove this access",
         addTo(exceptionsFor(permission).get(0), permission.pattern()));
@@ -193,15 +215,12 @@ final class TeamLimits {
     return "add \"%s\" to allow.%s".formatted(item, field.name());
   }
 
-  private void report(SourceLocation location, String action, String teamFix, String exception) {
-    String limit = prefixes.isEmpty()
-        ? "the names under \"allow\""
-        : "names that start with "
-            + prefixes.stream().map(Texts::quote).collect(Collectors.joining(" or "));
+  private void report(
+      SourceLocation location, String pattern, String action, String teamFix, String exception) {
     findings.add(
         TeamRules.OUTSIDE_PREFIXES,
         location,
-        "this file cannot %s, because it is limited to %s".formatted(action, limit),
+        "this file cannot %s, because %s".formatted(action, prefixes.explainLimit(pattern)),
         "%s, or %s at %s".formatted(teamFix, exception, include.location()));
   }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests team files in a repository whose kafka.yaml is in the module {@code platform}. */
 class TeamFilesTest {
@@ -129,6 +130,48 @@ class TeamFilesTest {
           LIMITED.formatted("reads: hr.pay"), "../shop/team.yaml:3:", "KK0019", "kafka.yaml:10:");
       assertTrue(compile(LIMITED.formatted(exception)).isPresent(), this::output);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      shop.pay. | topics: {shop.pay.sums-changelog: {state: absent}} | topics: shop.pay.*
+      shop.pay. | users: {shop: {reads: shop.pay.in}} | reads: shop.pay.in
+      shop.pay. | users: {shop: {reads: shop.*}} | reads: shop.*
+      shop.pay. | users: {shop: {transactions: shop.p*}} | transactions: shop.p*
+      shop.pay. | users: {shop: {groups: shop.pay}} | groups: shop.pay
+      shop.pay. | users: {shop.pay.app: {state: absent}} | users: shop.pay.app
+      shop.pay. | users: {shop.pay: {}} | users: shop.pay
+      shop.a-b | users: {shop: {streams: shop.a}} | topics: shop.a-*, transactions: shop.a-*
+      shop- | users: {shop.app: {groups: shop}} | groups: shop
+      """)
+  void namesOfOverlappingPrefixRequireException(String prefix, String spec, String exception)
+      throws IOException {
+    write("shop/team.yaml", HEADER + "spec: {%s}".formatted(spec));
+    write("pay/team.yaml", HEADER + "spec: {users: {%1$sx: {reads: %1$s*}}}".formatted(prefix));
+    assertRejected(twoTeams("", prefix), "../shop/team.yaml:3:", "belongs to another team");
+    assertTrue(compile(twoTeams(exception, prefix)).isPresent(), this::output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.", "shop-", "shop.pay.", "s"})
+  void overlappingPrefixLeavesRemainingNamesToTeam(String prefix) throws IOException {
+    write(
+        "shop/team.yaml",
+        HEADER + "spec: {topics: [shop.payout], users: {shop: {reads: shop.payo*}}}");
+    write("pay/team.yaml", HEADER);
+    assertTrue(compile(twoTeams("", prefix)).isPresent(), this::output);
+  }
+
+  @Test
+  void prefixDoesNotCoverInternalTopics() throws IOException {
+    write("shop/team.yaml", HEADER);
+    write("pay/team.yaml", HEADER + "spec: {users: {_app: {reads: _*}}}");
+    assertRejected(twoTeams("", "_"), "belongs to internal topics");
+  }
+
+  private static String twoTeams(String exceptionOfShop, String prefixOfPay) {
+    return "include: [{path: ../shop/team.yaml, prefixes: [shop.], allow: {%s}}, {path: ../pay/team.yaml, prefixes: [%s]}]"
+        .formatted(exceptionOfShop, prefixOfPay);
   }
 
   @Test
