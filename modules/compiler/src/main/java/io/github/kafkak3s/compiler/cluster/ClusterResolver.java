@@ -102,6 +102,8 @@ public final class ClusterResolver {
     }
     Optional<Security> security =
         new SecurityResolver(spec, file.name(), running, findings).resolve();
+    security.ifPresent(
+        each -> new ReservedPrincipals(spec, file.name(), findings).check(each, listeners));
     String reference = image.map(Image::reference).orElse("");
     List<Pool> resolved = new PoolResolver(
             file, defaults, release, catalogue, listeners, security, findings)

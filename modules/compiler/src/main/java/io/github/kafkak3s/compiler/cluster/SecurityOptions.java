@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,13 +114,27 @@ public final class SecurityOptions {
     }
     if (security.usesAuthorizer()) {
       options.put("authorizer.class.name", AUTHORIZER);
-      // The super user is the full certificate subject (CN=...). User names cannot contain '=', so
-      // no declared user can match this principal.
-      boolean isOpen =
-          listeners.stream().anyMatch(each -> each.authentication() == Authentication.NONE);
-      options.put("super.users", "User:CN=" + cluster + (isOpen ? ";User:ANONYMOUS" : ""));
+      options.put("super.users", String.join(";", superUsers(cluster, listeners)));
     }
     return options;
+  }
+
+  /**
+   * Returns the principals of the Kafka nodes, and of the clients of listeners without
+   * authentication.
+   */
+  static List<String> superUsers(String cluster, List<Listener> listeners) {
+    String nodes = principalOf(cluster, true);
+    boolean isOpen =
+        listeners.stream().anyMatch(each -> each.authentication() == Authentication.NONE);
+    return isOpen ? List.of(nodes, AuthorizerSettings.ANONYMOUS_PRINCIPAL) : List.of(nodes);
+  }
+
+  /**
+   * Returns the principal of a user name, such as {@code User:CN=shop} with a client certificate.
+   */
+  public static String principalOf(String name, boolean hasCertificate) {
+    return AuthorizerSettings.USER_PREFIX + (hasCertificate ? "CN=" : "") + name;
   }
 
   /** Appends the user's {@code config.providers} to the generated TLS provider. */

@@ -14,13 +14,34 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lists the users and clients that gain or lose access. */
-record AccessChanges(IndexedBundle before, IndexedBundle after) {
+final class AccessChanges {
   private static final String ACL = "acl";
+
+  /** The effects of operations on the cluster, which deny ACLs on topics do not limit. */
+  private static final Map<String, String> CLUSTER_POWERS = Map.of(
+      "all", "create any topic, delete any topic and grant itself any access",
+      "create", "create any topic",
+      "alter", "grant itself any access",
+      "alter-configs", "change broker settings and quotas",
+      "cluster-action", "fetch all records as a broker");
+
+  private final IndexedBundle before;
+  private final IndexedBundle after;
+  private final UnrestrictedAccess unrestrictedBefore;
+  private final UnrestrictedAccess unrestricted;
+
+  AccessChanges(IndexedBundle before, IndexedBundle after) {
+    this.before = before;
+    this.after = after;
+    unrestrictedBefore = new UnrestrictedAccess(before);
+    unrestricted = new UnrestrictedAccess(after);
+  }
 
   List<Change> list() {
     List<Change> changes = new ArrayList<>();
@@ -46,20 +67,37 @@ record AccessChanges(IndexedBundle before, IndexedBundle after) {
     if (action == Action.DELETE) {
       details.add(Detail.of("state", "deleted"));
     }
-    user.gained()
-        .forEach(acl -> details.add(Detail.added(
-            ACL, valueOf(acl), (acl.isDenied() ? "is denied " : "gains ") + describe(acl))));
+    user.gained().forEach(acl -> details.add(Detail.added(ACL, valueOf(acl), describeGain(acl))));
     user.lost()
         .forEach(acl -> details.add(Detail.removed(
             ACL,
             valueOf(acl),
             (acl.isDenied() ? "is no longer denied " : "loses ") + describe(acl))));
     details.addAll(Detail.between(user.quotasBefore(), user.quotasAfter()));
-    // A paused provisioner still revokes the users that are declared absent.
-    if (after.desiredState().isPaused() && user.kind() != DifferenceKind.DELETED) {
+    if (after.desiredState().isPaused() && waitsWhilePaused(user)) {
       details.add(ClusterChanges.WAITS_WHILE_PAUSED);
     }
     return change(action, user, details);
+  }
+
+  /** A paused provisioner still removes access. */
+  private static boolean waitsWhilePaused(UserDifference user) {
+    if (user.kind() != DifferenceKind.CHANGED) {
+      return user.kind() == DifferenceKind.ADDED;
+    }
+    return user.gained().stream().anyMatch(acl -> !acl.isDenied())
+        || user.lost().stream().anyMatch(Permission::isDenied)
+        || !user.quotasBefore().equals(user.quotasAfter());
+  }
+
+  private static String describeGain(Permission acl) {
+    if (acl.isDenied()) {
+      return "is denied " + describe(acl);
+    }
+    if (acl.resource().equals("cluster") && CLUSTER_POWERS.containsKey(acl.operation())) {
+      return "gains " + describe(acl) + ", so it can " + CLUSTER_POWERS.get(acl.operation());
+    }
+    return "gains " + describe(acl);
   }
 
   private boolean isRevokedIfUndeclared(String user) {
@@ -89,8 +127,19 @@ record AccessChanges(IndexedBundle before, IndexedBundle after) {
     return acl.host().equals("*") ? rule : rule + " " + acl.host();
   }
 
-  private static Change change(Action action, UserDifference user, List<Detail> details) {
-    return Change.named(Section.ACCESS, action, Subject.USER, user.name(), details);
+  private Change change(Action action, UserDifference user, List<Detail> details) {
+    List<Detail> all = new ArrayList<>(details);
+    String name = user.name();
+    if (unrestricted.hasBrokerCertificate(name) || unrestrictedBefore.hasBrokerCertificate(name)) {
+      all.add(
+          Detail.of(
+              "superUser",
+              "its certificate has the brokers' subject, and keeps full access until the CA is rotated"));
+    } else if (unrestricted.isSuperUser(name)) {
+      all.add(
+          Detail.of("superUser", "any client that authenticates with this name has full access"));
+    }
+    return Change.named(Section.ACCESS, action, Subject.USER, name, all);
   }
 
   private Optional<Change> compareUndeclaredUsers() {
@@ -136,17 +185,35 @@ record AccessChanges(IndexedBundle before, IndexedBundle after) {
   }
 
   private Optional<Change> compareAuthorization() {
-    if (before.nodes().isEmpty() || isOpen(before) == isOpen(after)) {
+    List<Detail> details = new ArrayList<>();
+    if (!before.nodes().isEmpty() && isOpen(before) != isOpen(after)) {
+      details.add(Detail.of(
+          "authorization",
+          isOpen(after)
+              ? "clients no longer need a user or permissions"
+              : "clients without a user and permissions lose their access"));
+    }
+    if (unrestricted.hasAuthorizer()) {
+      details.addAll(compareOpenListeners());
+    }
+    if (details.isEmpty()) {
       return Optional.empty();
     }
-    String effect = isOpen(after)
-        ? "clients no longer need a user or permissions"
-        : "clients without a user and permissions lose their access";
-    return Optional.of(Change.unnamed(
-        Section.ACCESS,
-        Action.CHANGE,
-        Subject.CLUSTER,
-        List.of(Detail.of("authorization", effect))));
+    return Optional.of(Change.unnamed(Section.ACCESS, Action.CHANGE, Subject.CLUSTER, details));
+  }
+
+  private List<Detail> compareOpenListeners() {
+    List<Detail> details = new ArrayList<>();
+    for (String name :
+        Keys.onlyIn(unrestricted.openListeners(), unrestrictedBefore.openListeners())) {
+      details.add(Detail.added(
+          "openListener", name, "listener " + name + " gives full access without authentication"));
+    }
+    for (String name :
+        Keys.onlyIn(unrestrictedBefore.openListeners(), unrestricted.openListeners())) {
+      details.add(Detail.removed("openListener", name, "listener " + name + " is no longer open"));
+    }
+    return details;
   }
 
   private static boolean isOpen(IndexedBundle bundle) {

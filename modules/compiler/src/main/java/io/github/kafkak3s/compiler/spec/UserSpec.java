@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.spec;
 
+import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -191,7 +192,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
         PermissionType.ALLOW,
         "allow",
         "Whether the ACL allows or denies the operations. `deny` overrides all allow rules,"
-            + " including `superUser`.");
+            + " including `superUser`, but a rule on a topic does not limit permissions on the cluster.");
     public static final Field<Acl, List<Located<Operation>>> OPERATIONS = SECTION_TYPE.required(
         "operations",
         ValueTypes.listOf(ValueTypes.choice(Operation.values())),
