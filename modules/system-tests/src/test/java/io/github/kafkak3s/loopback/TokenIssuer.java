@@ -30,7 +30,7 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class TokenIssuer implements AutoCloseable {
   /** The client secret shared by all clients. */
-  static final String CLIENT_SECRET = "known-to-the-issuer";
+  public static final String CLIENT_SECRET = "known-to-the-issuer";
 
   private static final String KEY_STORE_PASSWORD = "of the test";
   private static final int TOKEN_LIFETIME_SECONDS = 600;
