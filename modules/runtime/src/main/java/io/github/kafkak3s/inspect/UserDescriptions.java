@@ -1,5 +1,6 @@
 package io.github.kafkak3s.inspect;
 
+import io.github.kafkak3s.program.memory.CredentialMark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,8 +57,10 @@ final class UserDescriptions {
         .forEach((user, description) -> mechanisms.put(
             USER_PREFIX + user,
             description.credentialInfos().stream()
+                .filter(credential -> credential.iterations() != CredentialMark.REVOKED)
                 .map(credential -> token(credential.mechanism()))
                 .collect(Collectors.toList())));
+    mechanisms.values().removeIf(List::isEmpty);
     return mechanisms;
   }
 

@@ -6,8 +6,6 @@ import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.program.state.DesiredState.Item;
-import io.github.kafkak3s.provision.access.DeclaredUsers;
 import io.github.kafkak3s.provision.access.Passwords;
 import io.github.kafkak3s.provision.access.UserChanges;
 import io.github.kafkak3s.provision.changes.ChangeSet;
@@ -21,9 +19,7 @@ import io.github.kafkak3s.provision.quorum.QuorumScaleUp;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 
@@ -36,20 +32,27 @@ final class Reconciler implements AutoCloseable {
   private final DesiredState state;
   private final Log log;
   private final Connection connection;
-  private final DeclaredUsers users;
+  private final Properties client;
+  private final Optional<Fence> fence;
   private final Optional<Passwords> passwords;
   private final TopicSteps topics;
   private final MoveSchedule moves;
   private final boolean isPaused;
   private Optional<String> moveError = Optional.empty();
 
+  /** Creates a reconciler for a single run, which does not compete with pods. */
   Reconciler(Arguments arguments, DesiredState state, Log log) throws IOException {
-    Properties client = arguments.readClientProperties();
+    this(arguments, state, Optional.empty(), log);
+  }
+
+  Reconciler(Arguments arguments, DesiredState state, Optional<Fence> fence, Log log)
+      throws IOException {
+    this.client = arguments.readClientProperties();
     this.state = state;
     this.log = log;
 
     this.connection = new Connection(client);
-    this.users = new DeclaredUsers(state);
+    this.fence = fence;
     this.passwords = arguments
         .passwordDirectory()
         .map(directory -> new Passwords(directory, arguments.userServers(), client));
@@ -65,12 +68,8 @@ final class Reconciler implements AutoCloseable {
   }
 
   /** Runs one pass, which moves no replicas. */
-  PassResult runPass() throws InterruptedException {
-    Set<Subject> absentUsers = state.itemsOfKind("user").stream()
-        .filter(Item::isAbsent)
-        .map(user -> Subject.user(user.name()))
-        .collect(Collectors.toSet());
-    ChangeSet changes = new ChangeSet(subject -> isPaused && !absentUsers.contains(subject));
+  PassResult runPass() throws IOException, InterruptedException {
+    ChangeSet changes = new ChangeSet(isPaused);
     PassResult result = new PassResult(changes.unapplied(), isPaused);
     if (!state.isComplete()) {
       changes.report(
@@ -80,7 +79,17 @@ final class Reconciler implements AutoCloseable {
       return result;
     }
     try {
-      new Pass(connection.open(), changes, result).run();
+      Admin admin = connection.open();
+      Memory memory = Memory.read(admin);
+      if (mayWrite(memory)) {
+        new Pass(admin, memory, changes, result).run();
+        result.applied().addAll(changes.applied());
+      } else {
+        changes.report(
+            Subject.KAFKA,
+            Code.SUPERSEDED,
+            "A newer provisioner pod has started, so this pod changes nothing. Delete this pod.");
+      }
     } catch (ExecutionException | KafkaException e) {
       changes.report(Subject.KAFKA, Code.KAFKA_UNREACHABLE, Log.messageWithCauses(Log.causeOf(e)));
     }
@@ -93,14 +102,21 @@ final class Reconciler implements AutoCloseable {
   }
 
   /** Runs one round of the mover. The next pass reports its result. */
-  void moveReplicas() throws InterruptedException {
+  void moveReplicas() throws IOException, InterruptedException {
     try {
-      moves.runRound(connection.open());
+      Admin admin = connection.open();
+      if (mayWrite(Memory.read(admin))) {
+        moves.runRound(admin);
+      }
       moveError = Optional.empty();
     } catch (ExecutionException | KafkaException e) {
       moveError = Optional.of(Log.messageWithCauses(Log.causeOf(e)));
       connection.close();
     }
+  }
+
+  private boolean mayWrite(Memory memory) throws IOException {
+    return fence.isEmpty() || fence.get().claim(memory);
   }
 
   @Override
@@ -111,22 +127,27 @@ final class Reconciler implements AutoCloseable {
   /** The steps of one pass. If a step fails, the steps that do not need its result still run. */
   private final class Pass {
     private final Admin admin;
+    private final Memory memory;
     private final ChangeSet changes;
     private final PassResult result;
     private Optional<UserChanges> liveUsers = Optional.empty();
-    private Optional<Unapplied> pendingRecovery = Optional.empty();
 
-    Pass(Admin admin, ChangeSet changes, PassResult result) {
+    Pass(Admin admin, Memory memory, ChangeSet changes, PassResult result) {
       this.admin = admin;
+      this.memory = memory;
       this.changes = changes;
       this.result = result;
     }
 
-    void run() throws ExecutionException, InterruptedException {
+    void run() throws InterruptedException {
       Steps steps = new Steps(changes, log);
+      // Stop an older pod first.
+      steps.apply(Subject.USERS, memory::save);
       steps.apply(Subject.USERS, this::revokeAccess);
-      pendingRecovery = topics.run(admin, Memory.read(admin), changes, result);
-      steps.apply(Subject.USERS, this::grantAccess);
+      Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
+      if (liveUsers.isPresent()) {
+        steps.apply(Subject.USERS, () -> liveUsers.get().grant(passwords, obstacle, log));
+      }
       steps.apply(
           Subject.QUORUM,
           () -> new QuorumScaleUp(state.itemsOfKind("controller"), log).advance(admin, changes));
@@ -142,32 +163,10 @@ final class Reconciler implements AutoCloseable {
       if (state.itemsOfKind("login").isEmpty()) {
         return;
       }
-      UserChanges live = new UserChanges(admin, changes, state, users);
+      UserChanges live = new UserChanges(admin, client, memory, changes, state);
       live.addRevocations();
       result.undeclaredUsers().addAll(live.undeclaredUsers());
       liveUsers = Optional.of(live);
-    }
-
-    private void grantAccess() throws ExecutionException, InterruptedException {
-      if (liveUsers.isEmpty()) {
-        return;
-      }
-      UserChanges live = liveUsers.get();
-
-      // Clients must not connect to a rebuilt cluster before its topics and offsets are restored.
-      Optional<Unapplied> recovery = live.hasDeclaredUser() ? Optional.empty() : pendingRecovery;
-      if (recovery.isPresent()) {
-        users
-            .present()
-            .forEach(user -> changes.report(
-                Subject.user(user.name()), recovery.get().code(), recovery.get().message()));
-        return;
-      }
-      live.addGrants();
-      changes.apply(log);
-      if (passwords.isPresent()) {
-        passwords.get().compare(admin, changes, users.present(), live.credentials());
-      }
     }
   }
 }

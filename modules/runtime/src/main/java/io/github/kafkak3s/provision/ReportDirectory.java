@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.changes.AppliedChange;
 import io.github.kafkak3s.provision.changes.PassResult;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import java.io.IOException;
@@ -64,6 +65,8 @@ final class ReportDirectory {
         + ",\"pass\":" + passes
         + ",\"paused\":" + result.isPaused()
         + ",\n \"items\":" + array(result.unapplied().stream().map(this::toJson))
+        + ",\n \"corrections\":"
+        + array(result.corrections().stream().map(ReportDirectory::correctionToJson))
         + ",\n \"undeclaredTopics\":"
         + array(result.undeclaredTopics().stream().map(ReportDirectory::quote))
         + ",\n \"undeclaredUsers\":"
@@ -78,7 +81,15 @@ final class ReportDirectory {
         + ",\"code\":" + token(item.code())
         + ",\"revocation\":" + item.isRevocation()
         + ",\"since\":" + quote(firstSeen.get(item.key()).toString())
+        + ",\"commands\":" + array(item.commands().stream().map(ReportDirectory::quote))
         + ",\"message\":" + quote(item.message()) + "}";
+  }
+
+  private static String correctionToJson(AppliedChange change) {
+    return "{\"time\":" + quote(change.time().truncatedTo(ChronoUnit.SECONDS).toString())
+        + ",\"kind\":" + quote(change.subject().kind())
+        + ",\"name\":" + quote(change.subject().name())
+        + ",\"message\":" + quote(change.description()) + "}";
   }
 
   private static String array(Stream<String> values) {

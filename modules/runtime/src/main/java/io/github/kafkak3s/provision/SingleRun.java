@@ -6,6 +6,7 @@ import io.github.kafkak3s.provision.changes.PassResult;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.changes.Unapplied.State;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -28,16 +29,16 @@ final class SingleRun {
   }
 
   /** Runs one pass without waiting for anything. */
-  int runOnePass() throws InterruptedException {
+  int runOnePass() throws IOException, InterruptedException {
     return finish(reconciler.runPass(), Provision.APPLIED_MESSAGE);
   }
 
   /** Applies everything except replica moves. */
-  int apply() throws InterruptedException {
+  int apply() throws IOException, InterruptedException {
     return finish(repeatWhileWaiting(), Provision.APPLIED_MESSAGE);
   }
 
-  int applyAndMove() throws InterruptedException {
+  int applyAndMove() throws IOException, InterruptedException {
     PassResult result = repeatWhileWaiting();
     if (result.problems().isEmpty()) {
       reconciler.moveReplicas();
@@ -54,7 +55,7 @@ final class SingleRun {
   }
 
   /** A rejected change is retried once, because a concurrent run may have applied it first. */
-  private PassResult repeatWhileWaiting() throws InterruptedException {
+  private PassResult repeatWhileWaiting() throws IOException, InterruptedException {
     boolean wasRejected = false;
     while (true) {
       PassResult result = reconciler.runPass();

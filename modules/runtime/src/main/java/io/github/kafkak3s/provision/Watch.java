@@ -3,11 +3,14 @@ package io.github.kafkak3s.provision;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.placement.ReplicaMover.Progress;
 import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.AppliedChange;
+import io.github.kafkak3s.provision.changes.Corrections;
 import io.github.kafkak3s.provision.changes.PassResult;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.changes.Unapplied.State;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -19,20 +22,24 @@ final class Watch {
   private static final long POLL_MILLIS = 1_000;
   private static final long FIRST_RETRY_MILLIS = 2_000;
   private static final long LONGEST_RETRY_MILLIS = 15_000;
+  private static final long READ_BACK_MILLIS = 500;
+  private static final int MAX_READ_BACKS = 3;
 
   private final Arguments arguments;
   private final ReportDirectory reports;
   private final Log log;
+  private final Fence fence;
   private final WatchedFiles stateFiles;
   private final Optional<WatchedFiles> passwordFiles;
   private long retryMillis = FIRST_RETRY_MILLIS;
   private boolean wasApplied;
   private boolean wasSettled;
 
-  Watch(Arguments arguments, ReportDirectory reports, Log log) {
+  Watch(Arguments arguments, ReportDirectory reports, Log log) throws IOException {
     this.arguments = arguments;
     this.reports = reports;
     this.log = log;
+    this.fence = new Fence(arguments.reportDirectory().orElseThrow(), Clock.systemUTC());
     this.stateFiles = new WatchedFiles(arguments.state());
     this.passwordFiles = arguments.passwordDirectory().map(WatchedFiles::new);
   }
@@ -41,7 +48,7 @@ final class Watch {
   void run() throws IOException, InterruptedException {
     while (true) {
       DesiredState state = DesiredState.read(arguments.state());
-      try (Reconciler reconciler = new Reconciler(arguments, state, log)) {
+      try (Reconciler reconciler = new Reconciler(arguments, state, Optional.of(fence), log)) {
         runUntilStateChanges(reconciler);
       }
     }
@@ -50,7 +57,9 @@ final class Watch {
   private void runUntilStateChanges(Reconciler reconciler)
       throws IOException, InterruptedException {
     MoveSchedule moves = reconciler.moves();
-    long nextPassNanos = System.nanoTime();
+    Corrections corrections = new Corrections(arguments.intervalMillis());
+    long lastPassNanos = System.nanoTime();
+    long nextPassNanos = lastPassNanos;
     boolean mayMove = false;
     while (!stateFiles.pollChange()) {
       boolean isPassDue = passwordFiles.map(WatchedFiles::pollChange).orElse(false);
@@ -61,14 +70,40 @@ final class Watch {
         isPassDue |= moves.progress() != before;
       }
       if (isPassDue || System.nanoTime() - nextPassNanos >= 0) {
-        PassResult result = reconciler.runPass();
-        nextPassNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayAfter(result));
+        long pauseMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastPassNanos);
+        PassResult result = applyAndReadBack(reconciler, corrections, pauseMillis);
+        lastPassNanos = System.nanoTime();
+        nextPassNanos = lastPassNanos + TimeUnit.MILLISECONDS.toNanos(delayAfter(result));
         mayMove = result.hasStarted();
         logNews(result, moves.progress());
         reports.publish(result);
       }
       Thread.sleep(Math.min(POLL_MILLIS, arguments.intervalMillis()));
     }
+  }
+
+  /** Repeats a pass that has written something, because only a comparison shows a match. */
+  private static PassResult applyAndReadBack(
+      Reconciler reconciler, Corrections corrections, long pauseMillis)
+      throws IOException, InterruptedException {
+    PassResult result = reconciler.runPass();
+    corrections.review(result, pauseMillis);
+    for (int i = 1; i <= MAX_READ_BACKS && !result.applied().isEmpty(); i++) {
+      Thread.sleep(i * READ_BACK_MILLIS);
+      result = reconciler.runPass();
+      corrections.review(result, 0);
+    }
+    if (!result.applied().isEmpty() && result.problems().isEmpty()) {
+      AppliedChange change = result.applied().get(0);
+      result
+          .unapplied()
+          .add(new Unapplied(
+              change.subject(),
+              Code.RETRYING,
+              change.description() + ": not read back yet",
+              false));
+    }
+    return result;
   }
 
   /**

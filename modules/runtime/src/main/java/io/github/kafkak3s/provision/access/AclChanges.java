@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -60,11 +61,8 @@ final class AclChanges {
 
   private boolean isManaged(AclBinding acl) {
     String user = userOf(acl);
-    if (isDenyRule(acl) && users.isUndeclared(user)) {
-      // Keep the rule if removing it could grant access through the ACLs of another principal.
-      return users.isRevoked(user)
-          && !user.equals(DeclaredUsers.EVERYONE)
-          && users.isRevoked(DeclaredUsers.EVERYONE);
+    if (isDenyRule(acl) && user.equals(DeclaredUsers.EVERYONE)) {
+      return false;
     }
     return users.isPresent(user) || users.isRevoked(user);
   }
@@ -93,10 +91,47 @@ final class AclChanges {
     surplus.stream().filter(acl -> !isDenyRule(acl)).forEach(acl -> delete(Stage.REVOKE, acl));
   }
 
-  /** Adds the changes that remain after {@link #addRevocations}. */
-  void addGrants() {
-    missing.forEach(acl -> create(Stage.SET, acl));
-    surplus.stream().filter(AclChanges::isDenyRule).forEach(acl -> delete(Stage.RELAX, acl));
+  /** Adds the allow ACLs that the given users still lack after {@link #addRevocations}. */
+  void addGrants(Set<String> names) {
+    missing.stream()
+        .filter(acl -> names.contains(userOf(acl)))
+        .forEach(acl -> create(Stage.SET, acl));
+  }
+
+  /** Returns whether an allow ACL applies to every user, and so to revoked users too. */
+  boolean allowsEveryone() {
+    return allowedUsers().contains(DeclaredUsers.EVERYONE);
+  }
+
+  Set<String> usersWithSurplusDenyRules() {
+    return surplus.stream()
+        .filter(AclChanges::isDenyRule)
+        .map(AclChanges::userOf)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  void removeSurplusDenyRules(String name) {
+    surplusDenyRules(name).forEach(acl -> delete(Stage.RELAX, acl));
+  }
+
+  void reportSurplusDenyRules(String name) {
+    List<AclBinding> rules = surplusDenyRules(name);
+    if (!rules.isEmpty()) {
+      Subject user = users.subjectOf(name);
+      changes.report(
+          user,
+          Code.MANUAL_DENY,
+          "User " + user.name() + " has deny rules that are not declared: "
+              + rules.stream().map(AclChanges::describe).sorted().collect(Collectors.joining(", "))
+              + ". They stay until you remove them, or change the user's declaration or Secret.",
+          ToolCommands.removeDenyRules(rules));
+    }
+  }
+
+  private List<AclBinding> surplusDenyRules(String name) {
+    return surplus.stream()
+        .filter(acl -> isDenyRule(acl) && userOf(acl).equals(name))
+        .collect(Collectors.toList());
   }
 
   private void create(Stage stage, AclBinding acl) {
@@ -173,7 +208,7 @@ final class AclChanges {
         + (entry.host().equals("*") ? "" : " from " + entry.host());
   }
 
-  private static String toDesiredStateToken(Enum<?> value) {
+  static String toDesiredStateToken(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,63 +1,39 @@
 package io.github.kafkak3s.provision.access;
 
-import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.CredentialMark;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
-import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 
 /**
- * Keeps the users' passwords equal to their mounted Secrets.
- *
- * <p>Kafka does not return passwords, so the only comparison is to authenticate, which is
- * expensive. A password is therefore verified when its file or its credential's iteration count has
- * changed. Each pass also verifies the few passwords whose last verification is the oldest.
- *
- * <p>One rejection is enough to set a password again. A single broker can lose all credentials at
- * startup: Kafka's {@code ScramDelta} drops them if it applies a deletion to an empty user list.
+ * Sets a user's password when its Secret changes, and when a broker lacks it. A password that was
+ * set manually is kept, because the password in the Secret may have leaked.
  */
 public final class Passwords {
-  /**
-   * The iteration count differs from the default of Kafka's tools, 4096, so that the next pass
-   * notices a password that was changed manually.
-   */
   private static final ScramCredentialInfo SCRAM =
-      new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4097);
+      new ScramCredentialInfo(Credentials.MECHANISM, CredentialMark.DECLARED);
 
-  private static final int REVERIFIED_PER_PASS = 2;
-
-  private final Path directory;
-  private final String userServers;
+  private final PasswordFiles files;
+  private final PasswordVerifier verifier;
   private final Properties client;
-
-  /** The verified credential and password of each user, oldest verification first. */
-  private final Map<String, Map.Entry<ScramCredentialInfo, String>> verified =
-      new LinkedHashMap<>();
 
   /**
    * Creates an instance that has verified no password yet.
@@ -67,147 +43,146 @@ public final class Passwords {
    * @param client the provisioner's own client properties
    */
   public Passwords(Path directory, String userServers, Properties client) {
-    this.directory = directory;
-    this.userServers = userServers;
+    this.files = new PasswordFiles(directory);
+    this.verifier = new PasswordVerifier(userServers, client);
     this.client = client;
   }
 
-  public void compare(
-      Admin admin,
-      ChangeSet changes,
-      List<Item> users,
-      Map<String, UserScramCredentialsDescription> credentials)
+  void compare(
+      Admin admin, ChangeSet changes, List<Item> users, Credentials credentials, UserMemory memory)
       throws InterruptedException {
-    List.copyOf(verified.keySet()).stream().limit(REVERIFIED_PER_PASS).forEach(verified::remove);
-    Map<String, String> different = new TreeMap<>();
-    boolean isReachable = true;
+    verifier.expireOldestResults();
+    Pass pass = new Pass(admin, changes, credentials, memory);
     for (Item user : users) {
-      String name = user.name();
-      Optional<String> password = declaredPassword(name, changes);
-      if (password.isEmpty()) {
-        continue;
+      Optional<String> password = files.declaredPassword(user.name(), changes);
+      if (password.isPresent()) {
+        pass.compare(user.name(), password.get());
       }
-      Optional<ScramCredentialInfo> credential = Stream.ofNullable(credentials.get(name))
-          .flatMap(description -> description.credentialInfos().stream())
-          .filter(info -> info.mechanism() == SCRAM.mechanism())
-          .findFirst();
+    }
+    pass.set(Stage.PASSWORDS, "set", pass.changed);
+    pass.set(Stage.RESTORE_PASSWORDS, "restore", pass.damaged);
+  }
+
+  private final class Pass {
+    private final Admin admin;
+    private final ChangeSet changes;
+    private final Credentials credentials;
+    private final UserMemory memory;
+    private final Map<String, String> changed = new TreeMap<>();
+    private final Map<String, String> damaged = new TreeMap<>();
+    private boolean isReachable = true;
+
+    Pass(Admin admin, ChangeSet changes, Credentials credentials, UserMemory memory) {
+      this.admin = admin;
+      this.changes = changes;
+      this.credentials = credentials;
+      this.memory = memory;
+    }
+
+    void compare(String name, String password) throws InterruptedException {
+      if (memory.hasSecretChanged(name, files.fingerprint(name, password))) {
+        changed.put(name, password);
+        return;
+      }
+      int recorded = memory.recordedIterations(name);
+      remember(name, password, recorded);
+      Set<Integer> counts = Set.copyOf(credentials.iterations(name));
+      boolean looksManual = recorded == UserMemory.MANUAL
+          || counts.stream().anyMatch(count -> count != recorded && !isProvisioners(count));
+      if (counts.size() > 1) {
+        changes.report(
+            Subject.user(name),
+            Code.RETRYING,
+            "the password of user " + name + " has not reached all brokers");
+      } else if (credentials.isOnAllBrokers(name) && !counts.contains(CredentialMark.REVOKED)) {
+        verify(name, password, counts.iterator().next(), looksManual);
+      } else if (looksManual) {
+        keepManualPassword(name, password);
+      } else {
+        restore(name, password);
+      }
+    }
+
+    private boolean isProvisioners(int count) {
+      return count == CredentialMark.REVOKED || CredentialMark.isFromSecret(count);
+    }
+
+    private void verify(String name, String password, int count, boolean looksManual)
+        throws InterruptedException {
+      if (!isReachable) {
+        return;
+      }
       try {
-        if (credential.isEmpty()
-            || (isReachable && !verify(name, credential.get(), password.get()))) {
-          different.put(name, password.get());
+        if (verifier.verify(name, count, password)) {
+          remember(name, password, count);
+        } else if (looksManual) {
+          keepManualPassword(name, password);
+        } else if (count != memory.recordedIterations(name)) {
+          // Another provisioner has set the password from an outdated Secret.
+          restore(name, password);
+        } else {
+          // This is not remembered, because a broker that has just restarted can also reject it.
+          reportManualPassword(name);
         }
       } catch (ExecutionException e) {
         isReachable = false;
         changes.report(
             Subject.USERS,
             e.getCause() instanceof SslAuthenticationException ? Code.REJECTED : Code.NOT_COMPARED,
-            "users cannot connect to " + userServers + ": "
+            "users cannot connect to " + verifier.servers() + ": "
                 + Log.messageWithCauses(Log.causeOf(e)));
       }
     }
-    if (!different.isEmpty()) {
-      set(admin, changes, different);
-    }
-  }
 
-  /** Returns the password from the user's Secret, or reports why there is none. */
-  private Optional<String> declaredPassword(String name, ChangeSet changes) {
-    try {
-      String password = readPassword(directory.resolve(name));
-      if (password.matches("[ -~]+")) {
-        return Optional.of(password);
-      }
-      changes.report(
-          Subject.user(name),
-          Code.INVALID_PASSWORD,
-          "The password of user " + name + " is empty or contains characters other"
-              + " than printable ASCII. Change the password in its Secret.");
-    } catch (NoSuchFileException e) {
-      changes.report(
-          Subject.user(name),
-          Code.SECRET_MISSING,
-          "Waiting for the Secret of user " + name + ", which must have the key password.");
-    } catch (IOException e) {
-      changes.report(
-          Subject.user(name),
-          Code.INVALID_PASSWORD,
-          "The password of user " + name + " cannot be read: " + e);
-    }
-    return Optional.empty();
-  }
-
-  private boolean verify(String name, ScramCredentialInfo credential, String password)
-      throws ExecutionException, InterruptedException {
-    if (Map.entry(credential, password).equals(verified.get(name))) {
-      return true;
-    }
-    verified.remove(name);
-    if (!canAuthenticate(name, password, userServers)) {
-      return false;
-    }
-    verified.put(name, Map.entry(credential, password));
-    return true;
-  }
-
-  private void set(Admin admin, ChangeSet changes, Map<String, String> passwords) {
-    List<UserScramCredentialAlteration> alterations = new ArrayList<>();
-    passwords.forEach((name, password) ->
-        alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
-    changes.add(
-        passwords.keySet().stream().map(Subject::user).collect(Collectors.toList()),
-        ChangeSet.Stage.PASSWORDS,
-        (passwords.size() == 1 ? "set the password of user " : "set the passwords of users ")
-            + String.join(", ", passwords.keySet()),
-        () -> admin.alterUserScramCredentials(alterations).all(),
-        () -> confirmPropagation(passwords));
-  }
-
-  /**
-   * The passwords of one request reach each broker together, so checking one password is enough.
-   */
-  private boolean confirmPropagation(Map<String, String> passwords)
-      throws ExecutionException, InterruptedException {
-    String last = Collections.max(passwords.keySet());
-    for (String server : userServers.split(",", -1)) {
-      if (!canAuthenticate(last, passwords.get(last), server)) {
-        return false;
+    private void restore(String name, String password) {
+      if (memory.recordedIterations(name) == UserMemory.UNVERIFIED) {
+        changed.put(name, password);
+      } else {
+        damaged.put(name, password);
       }
     }
-    passwords.forEach((name, password) -> verified.put(name, Map.entry(SCRAM, password)));
-    return true;
-  }
 
-  private static String readPassword(Path file) throws IOException {
-    // Use ISO 8859-1, which can decode any byte. The caller rejects non-ASCII passwords.
-    String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    // Strip the trailing newline that editors and echo append.
-    return text.replaceFirst("\\r?\\n$", "");
-  }
-
-  private boolean canAuthenticate(String name, String password, String servers)
-      throws ExecutionException, InterruptedException {
-    Properties options = new Properties();
-    options.putAll(client);
-    options.keySet().removeIf(key -> key.toString().startsWith("ssl.keystore."));
-    options.put("bootstrap.servers", servers);
-    options.put("security.protocol", "SASL_SSL");
-    options.put("sasl.mechanism", SCRAM.mechanism().mechanismName());
-    options.put(
-        "sasl.jaas.config",
-        "org.apache.kafka.common.security.scram.ScramLoginModule required username="
-            + quoteForJaas(name) + " password=" + quoteForJaas(password) + ";");
-    try (Admin user = Connection.createClient(options)) {
-      user.describeCluster().clusterId().get();
-      return true;
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof SaslAuthenticationException) {
-        return false;
-      }
-      throw e;
+    private void keepManualPassword(String name, String password) {
+      remember(name, password, UserMemory.MANUAL);
+      reportManualPassword(name);
     }
-  }
 
-  private static String quoteForJaas(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    private void reportManualPassword(String name) {
+      changes.report(
+          Subject.user(name),
+          Code.MANUAL_PASSWORD,
+          "The password of user " + name + " was set by hand. The password in its Secret is not"
+              + " restored, because it may have leaked. Change the password in the Secret.");
+    }
+
+    private void remember(String name, String password, int iterations) {
+      memory.recordPassword(name, files.fingerprint(name, password), iterations);
+    }
+
+    void set(Stage stage, String verb, Map<String, String> passwords) {
+      if (passwords.isEmpty()) {
+        return;
+      }
+      List<UserScramCredentialAlteration> alterations = new ArrayList<>();
+      passwords.forEach((name, password) ->
+          alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
+      changes.add(
+          passwords.keySet().stream().map(Subject::user).collect(Collectors.toList()),
+          stage,
+          verb
+              + (passwords.size() == 1 ? " the password of user " : " the passwords of users ")
+              + String.join(", ", passwords.keySet()),
+          () -> admin.alterUserScramCredentials(alterations).all(),
+          () -> confirm(passwords));
+    }
+
+    /** Records passwords that the controller has accepted, and returns whether they work yet. */
+    private boolean confirm(Map<String, String> passwords)
+        throws ExecutionException, InterruptedException {
+      passwords.forEach((name, password) -> remember(name, password, CredentialMark.DECLARED));
+      Credentials current = Credentials.read(admin, client);
+      return passwords.keySet().stream().allMatch(current::isOnAllBrokers)
+          && verifier.verifyRequest(passwords);
+    }
   }
 }

@@ -1,144 +1,180 @@
 package io.github.kafkak3s.provision.access;
 
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.CredentialMark;
+import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
-import java.math.BigDecimal;
+import io.github.kafkak3s.provision.changes.Unapplied;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
-import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 
 /**
  * Compares the users' credentials, ACLs and quotas with the cluster. An instance serves one pass.
+ *
+ * <p>Every pass removes surplus access and recreates missing items. Deny rules and tighter quotas
+ * are lifted only when the user's declaration or Secret has changed.
  */
 public final class UserChanges {
   private final Admin admin;
   private final ChangeSet changes;
   private final DeclaredUsers users;
   private final AclChanges acls;
-  private final Map<String, UserScramCredentialsDescription> credentials;
-  private final Map<String, Map<String, Double>> quotas = new TreeMap<>();
+  private final QuotaChanges quotas;
+  private final Credentials credentials;
+  private final UserMemory memory;
 
-  /** Reads the cluster's users. */
-  public UserChanges(Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users)
+  /**
+   * Reads the cluster's users.
+   *
+   * @param client the properties of the admin client
+   */
+  public UserChanges(
+      Admin admin, Properties client, Memory memory, ChangeSet changes, DesiredState state)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
-    this.users = users;
+    this.users = new DeclaredUsers(state);
+    this.memory = new UserMemory(memory);
     this.acls = new AclChanges(admin, changes, state, users);
-    this.credentials = new TreeMap<>(admin.describeUserScramCredentials().all().get());
-    ClientQuotaFilter userFilter = ClientQuotaFilter.containsOnly(
-        List.of(ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER)));
-    admin.describeClientQuotas(userFilter).entities().get().forEach((entity, values) -> {
-      String name = entity.entries().get(ClientQuotaEntity.USER);
-      // The default quota for all users has no name.
-      if (name != null) {
-        quotas.put(name, values);
-      }
-    });
-  }
-
-  public Map<String, UserScramCredentialsDescription> credentials() {
-    return credentials;
+    this.quotas = new QuotaChanges(admin, changes, users);
+    this.credentials = Credentials.read(admin, client);
+    credentials.errors().forEach(error -> changes.report(Subject.USERS, Code.NOT_COMPARED, error));
   }
 
   /** Returns the undeclared users that keep a password, an allow ACL or a quota. */
   public Set<String> undeclaredUsers() {
-    Set<String> names = existingUsers();
-    names.removeIf(name -> !users.isUndeclared(name) || users.isRevoked(name));
-    return names;
-  }
-
-  /** Returns whether any declared user exists, which is not the case in a rebuilt cluster. */
-  public boolean hasDeclaredUser() {
-    return existingUsers().stream().anyMatch(users::isPresent);
-  }
-
-  private Set<String> existingUsers() {
     Set<String> names = new TreeSet<>(acls.allowedUsers());
-    names.addAll(credentials.keySet());
-    names.addAll(quotas.keySet());
+    names.addAll(credentials.activeUsers());
+    names.addAll(quotas.usersWithQuotas());
+    names.removeIf(name -> !users.isUndeclared(name) || users.isRevoked(name));
     return names;
   }
 
   /** Adds the changes that take access away. */
   public void addRevocations() {
-    credentials.values().stream()
-        .filter(user -> users.isRevoked(user.name()))
-        .forEach(this::deletePasswords);
+    credentials.activeUsers().stream().filter(users::isRevoked).forEach(this::overwritePasswords);
     acls.addRevocations();
-    quotas.keySet().stream()
-        .filter(users::isRevoked)
-        .forEach(name -> compareQuotas(name, Map.of()));
-  }
-
-  /** Adds the remaining changes of ACLs and quotas. */
-  public void addGrants() {
-    users.present().forEach(user -> compareQuotas(users.kafkaNameOf(user), user.options()));
-    acls.addGrants();
-  }
-
-  /**
-   * Deletes a user's SCRAM credentials with one request per mechanism, because Kafka rejects a
-   * request with two deletions for the same user.
-   */
-  private void deletePasswords(UserScramCredentialsDescription user) {
-    changes.add(
-        users.subjectOf(user.name()),
-        ChangeSet.Stage.REVOKE,
-        "delete the password of user " + user.name(),
-        () -> KafkaFuture.allOf(user.credentialInfos().stream()
-            .map(credential -> new UserScramCredentialDeletion(user.name(), credential.mechanism()))
-            .map(deletion -> admin.alterUserScramCredentials(List.of(deletion)).all())
-            .toArray(KafkaFuture[]::new)));
-  }
-
-  private void compareQuotas(String name, Map<String, String> desired) {
-    Subject user = users.subjectOf(name);
-    ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, name));
-    Map<String, Double> actual = quotas.getOrDefault(name, Map.of());
-    List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
-    List<String> differences = new ArrayList<>();
-    desired.forEach((quota, text) -> {
-      Double value = Double.valueOf(text);
-      if (!value.equals(actual.get(quota))) {
-        operations.add(new ClientQuotaAlteration.Op(quota, value));
-        differences.add(quota + "=" + text + formatPreviousValue(actual.get(quota)));
-      }
-    });
-    new TreeMap<>(actual).forEach((quota, value) -> {
-      if (!desired.containsKey(quota)) {
-        operations.add(new ClientQuotaAlteration.Op(quota, null));
-        differences.add(quota + " removed" + formatPreviousValue(value));
-      }
-    });
-    if (!operations.isEmpty()) {
-      changes.add(
-          user,
-          ChangeSet.Stage.SET,
-          "user " + user.name() + ": " + String.join(", ", differences),
-          () -> admin
-              .alterClientQuotas(List.of(new ClientQuotaAlteration(entity, operations)))
-              .all());
+    if (!acls.allowsEveryone()) {
+      // A revoked user has no access left that its deny rules or quotas could restrict.
+      Set<String> allowed = acls.allowedUsers();
+      acls.usersWithSurplusDenyRules().stream()
+          .filter(users::isRevoked)
+          .filter(name -> allowed.contains(name) || memory.wasDeclared(name))
+          .forEach(acls::removeSurplusDenyRules);
+      quotas.usersWithQuotas().stream()
+          .filter(users::isRevoked)
+          .forEach(name -> quotas.relax(name, Map.of()));
     }
   }
 
-  private static String formatPreviousValue(Double value) {
-    // Format the number without an exponent and without a trailing ".0".
-    return value == null
-        ? ""
-        : " (was " + new BigDecimal(value.toString()).stripTrailingZeros().toPlainString() + ")";
+  /**
+   * Replaces a user's passwords with random passwords. A deletion could make Kafka nodes lose all
+   * {@link Credentials}. Kafka accepts only one mechanism per user and request.
+   */
+  private void overwritePasswords(String user) {
+    changes.add(
+        users.subjectOf(user),
+        Stage.REVOKE,
+        "revoke the password of user " + user,
+        () -> KafkaFuture.allOf(credentials.activeMechanisms(user).stream()
+            .map(mechanism -> new ScramCredentialInfo(mechanism, CredentialMark.REVOKED))
+            .map(info ->
+                new UserScramCredentialUpsertion(user, info, UUID.randomUUID().toString()))
+            .map(
+                upsertion -> admin.alterUserScramCredentials(List.of(upsertion)).all())
+            .toArray(KafkaFuture[]::new)));
+  }
+
+  /**
+   * Applies the changes that remain after {@link #addRevocations}.
+   *
+   * @param obstacle the reason why a rebuilt cluster must not get its users yet
+   */
+  public void grant(Optional<Passwords> passwords, Optional<Unapplied> obstacle, Log log)
+      throws ExecutionException, InterruptedException {
+    List<Item> admitted = admittedUsers(obstacle);
+    Set<String> names = admitted.stream().map(users::kafkaNameOf).collect(Collectors.toSet());
+    admitted.forEach(user -> quotas.tighten(users.kafkaNameOf(user), user.options()));
+    acls.addGrants(names);
+    changes.apply(log);
+    if (passwords.isPresent()) {
+      passwords.get().compare(admin, changes, admitted, credentials, memory);
+      changes.apply(log);
+    }
+    // Restrictions are lifted last, when the previous password no longer works.
+    admitted.forEach(this::compareRestrictions);
+    changes.apply(log);
+    reportLostPasswords();
+    // Remembered users would open a rebuilt cluster to the users that still wait.
+    if (admitted.size() == users.present().size()) {
+      admitted.forEach(this::recordUnlessStillRestricted);
+    }
+    memory.save(names);
+  }
+
+  /** Clients must not connect to a rebuilt cluster before its topics and offsets are restored. */
+  private List<Item> admittedUsers(Optional<Unapplied> obstacle) {
+    if (obstacle.isEmpty() || memory.hasUsers()) {
+      return users.present();
+    }
+    Set<String> allowed = acls.allowedUsers();
+    List<Item> existing = new ArrayList<>();
+    for (Item user : users.present()) {
+      String name = users.kafkaNameOf(user);
+      if (allowed.contains(name)
+          || credentials.iterations(name).stream().anyMatch(CredentialMark::isFromSecret)) {
+        existing.add(user);
+      } else {
+        changes.report(
+            Subject.user(user.name()), obstacle.get().code(), obstacle.get().message());
+      }
+    }
+    return existing;
+  }
+
+  private void compareRestrictions(Item user) {
+    String name = users.kafkaNameOf(user);
+    if (memory.hasUserChanged(name, users.declarationOf(user))) {
+      acls.removeSurplusDenyRules(name);
+      quotas.relax(name, user.options());
+    } else {
+      acls.reportSurplusDenyRules(name);
+      quotas.reportTighterQuotas(name, user.options());
+    }
+  }
+
+  /** A change of the user stays pending only while it has restrictions left to lift. */
+  private void recordUnlessStillRestricted(Item user) {
+    if (!changes.hasUnappliedChange(Subject.user(user.name()), Stage.RELAX)) {
+      memory.recordUser(users.kafkaNameOf(user), users.declarationOf(user));
+    }
+  }
+
+  private void reportLostPasswords() {
+    credentials.activeUsers().stream()
+        .filter(name -> !users.isPresent(name) && !users.isRevoked(name))
+        .filter(credentials::isPartlyLost)
+        .forEach(name -> changes.report(
+            Subject.user(name),
+            Code.PASSWORD_LOST,
+            "Some brokers have lost the password of user " + name
+                + ", which is not declared. Set the password again with kafka-configs."));
   }
 }

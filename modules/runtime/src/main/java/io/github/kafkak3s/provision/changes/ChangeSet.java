@@ -4,13 +4,13 @@ import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaFuture;
@@ -29,7 +29,7 @@ public final class ChangeSet {
     DENY,
     /** Adds allow ACLs that replace other ACLs, so that clients keep the access that both grant. */
     REPLACE,
-    /** Deletes allow ACLs and passwords. */
+    /** Deletes allow ACLs, and overwrites passwords. */
     REVOKE,
     /** Changes settings so that Kafka keeps more records. */
     KEEP_MORE,
@@ -37,18 +37,34 @@ public final class ChangeSet {
     DELETE,
     /** Applies all changes that do not belong to another stage. */
     SET,
-    /** Deletes deny ACLs. */
-    RELAX,
+
     /**
      * Sets passwords. This stage comes late so that users can connect only once their topics and
      * ACLs exist.
      */
     PASSWORDS,
+    /** Sets unchanged passwords that a broker has lost. */
+    RESTORE_PASSWORDS,
+    /** Deletes deny ACLs, and raises or removes quotas. */
+    RELAX,
     /**
      * Raises feature levels. This stage comes last because Kafka rejects the change until every
      * node runs the new release.
      */
-    FEATURES
+    FEATURES;
+
+    boolean isRevocation() {
+      return this == DENY || this == REVOKE;
+    }
+
+    private boolean setsPasswords() {
+      return this == PASSWORDS || this == RESTORE_PASSWORDS;
+    }
+
+    /** Returns whether the stage runs while corrections are paused. */
+    private boolean isProtective() {
+      return isRevocation() || setsPasswords() || this == REPLACE || this == KEEP_MORE;
+    }
   }
 
   /** Checks whether a change that the controller has accepted has reached the brokers. */
@@ -79,24 +95,27 @@ public final class ChangeSet {
     }
   }
 
-  private static final long PROPAGATION_POLL_MILLIS = 1_000;
-  private static final int MAX_PROPAGATION_CHECKS = 30;
+  private static final long PROPAGATION_POLL_MILLIS = 200;
+  private static final int MAX_PROPAGATION_CHECKS = 100;
 
   /** The limit keeps requests from timing out while they are queued in the client. */
   private static final int MAX_CONCURRENT_REQUESTS = 50;
 
-  private final Predicate<Subject> isPaused;
+  private final boolean isPaused;
   private final List<Change> pending = new ArrayList<>();
   private final List<Unapplied> unapplied = new ArrayList<>();
   private final Set<Subject> failed = new HashSet<>();
-  private final Set<Subject> paused = new HashSet<>();
+  private final List<AppliedChange> applied = new ArrayList<>();
+
+  /** The changes that Kafka has not accepted, for any reason. */
+  private final Map<Subject, List<Change>> open = new HashMap<>();
 
   /**
    * Creates an empty set.
    *
-   * @param isPaused selects the subjects whose changes are reported instead of applied
+   * @param isPaused whether changes that protect nothing are reported instead of applied
    */
-  public ChangeSet(Predicate<Subject> isPaused) {
+  public ChangeSet(boolean isPaused) {
     this.isPaused = isPaused;
   }
 
@@ -118,8 +137,10 @@ public final class ChangeSet {
       Supplier<KafkaFuture<Void>> request,
       PropagationCheck check) {
     Change change = new Change(subjects, stage, description, request, check);
-    if (stage != Stage.KEEP_MORE && subjects.stream().anyMatch(isPaused)) {
-      paused.addAll(subjects);
+    subjects.forEach(
+        subject -> open.computeIfAbsent(subject, key -> new ArrayList<>()).add(change));
+    if (isPaused && !stage.isProtective()) {
+
       report(change, Code.PAUSED, description);
     } else {
       pending.add(change);
@@ -131,15 +152,28 @@ public final class ChangeSet {
     unapplied.add(new Unapplied(subject, code, message, false));
   }
 
+  /** Records a difference, with the command lines of Kafka's tools that remove it. */
+  public void report(Subject subject, Code code, String message, List<String> commands) {
+    unapplied.add(new Unapplied(subject, code, message, false, commands));
+  }
+
   private void report(Change change, Code code, String message) {
-    boolean isRevocation = change.stage == Stage.DENY || change.stage == Stage.REVOKE;
+    boolean isRevocation = change.stage.isRevocation();
     change.subjects.forEach(
         subject -> unapplied.add(new Unapplied(subject, code, message, isRevocation)));
   }
 
-  /** Returns whether a change of the subject was paused, or has failed so far. */
+  /** Returns whether a change of the subject is pending or paused, or has failed. */
   public boolean hasUnappliedChange(Subject subject) {
-    return failed.contains(subject) || paused.contains(subject);
+    return !open.getOrDefault(subject, List.of()).isEmpty();
+  }
+
+  public boolean hasUnappliedChange(Subject subject, Stage stage) {
+    return open.getOrDefault(subject, List.of()).stream().anyMatch(change -> change.stage == stage);
+  }
+
+  public List<AppliedChange> applied() {
+    return applied;
   }
 
   public List<Unapplied> unapplied() {
@@ -153,7 +187,7 @@ public final class ChangeSet {
    */
   public void apply(Log log) throws InterruptedException {
     for (Stage stage : Stage.values()) {
-      boolean isUnconditional = stage == Stage.REVOKE || stage == Stage.PASSWORDS;
+      boolean isUnconditional = stage == Stage.REVOKE || stage.setsPasswords();
       applyStage(
           pending.stream()
               .filter(change -> change.stage == stage)
@@ -189,6 +223,10 @@ public final class ChangeSet {
           awaitPropagation(change.check);
         }
         log.printLine(change.description);
+        for (Subject subject : change.subjects) {
+          open.get(subject).remove(change);
+          applied.add(new AppliedChange(subject, change.stage, change.description));
+        }
       } catch (ExecutionException e) {
         hasResponse |= !(e.getCause() instanceof TimeoutException);
         fail(change, Log.causeOf(e));

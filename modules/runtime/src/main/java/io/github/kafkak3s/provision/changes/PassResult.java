@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision.changes;
 
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.changes.Unapplied.State;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,6 +12,8 @@ import java.util.stream.Collectors;
 public final class PassResult {
   private final List<Unapplied> unapplied;
   private final boolean isPaused;
+  private final List<AppliedChange> applied = new ArrayList<>();
+  private final List<AppliedChange> corrections = new ArrayList<>();
   private final Set<String> undeclaredTopics = new TreeSet<>();
   private final Set<String> undeclaredUsers = new TreeSet<>();
 
@@ -41,6 +44,20 @@ public final class PassResult {
   /** Returns whether the pass could start, which needs Kafka and the complete desired state. */
   public boolean hasStarted() {
     return unapplied.stream().noneMatch(item -> item.subject().equals(Subject.KAFKA));
+  }
+
+  public boolean isCompleteComparison() {
+    return hasStarted() && !has(Code.NOT_COMPARED);
+  }
+
+  /** Returns the changes that this pass has written. */
+  public List<AppliedChange> applied() {
+    return applied;
+  }
+
+  /** Returns the latest changes, of any pass, that undid a manual change or repaired a loss. */
+  public List<AppliedChange> corrections() {
+    return corrections;
   }
 
   public boolean isPaused() {

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.provision.changes;
 
+import java.util.List;
+
 /** A part of the desired state that a pass has not applied, with the reason. */
 public final class Unapplied {
   /** The groups of reasons. */
@@ -62,12 +64,19 @@ public final class Unapplied {
   private final Code code;
   private final String message;
   private final boolean isRevocation;
+  private final List<String> commands;
 
   public Unapplied(Subject subject, Code code, String message, boolean isRevocation) {
+    this(subject, code, message, isRevocation, List.of());
+  }
+
+  Unapplied(
+      Subject subject, Code code, String message, boolean isRevocation, List<String> commands) {
     this.subject = subject;
     this.code = code;
     this.message = message;
     this.isRevocation = isRevocation;
+    this.commands = commands;
   }
 
   public Subject subject() {
@@ -89,6 +98,11 @@ public final class Unapplied {
   /** Returns whether Kafka still grants access that the desired state has revoked. */
   public boolean isRevocation() {
     return isRevocation;
+  }
+
+  /** Returns the command lines of Kafka's tools that remove the difference, if there are any. */
+  public List<String> commands() {
+    return commands;
   }
 
   /** Returns a key that is stable across passes, unlike the message of a timeout. */

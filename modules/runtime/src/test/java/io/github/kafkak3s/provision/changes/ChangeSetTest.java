@@ -26,9 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ChangeSetTest {
   private static final Subject SHOP = Subject.user("shop");
-  private static final Subject PAUSED = Subject.user("paused");
 
-  private final ChangeSet changes = new ChangeSet(PAUSED::equals);
+  private ChangeSet changes = new ChangeSet(false);
   private final RecordedLog output = new RecordedLog();
 
   /** The descriptions of the changes whose requests were sent, in order. */
@@ -83,7 +82,7 @@ class ChangeSetTest {
     assertEquals(List.of(), apply());
     assertEquals(
         List.of(
-            "add deny rule", "add allow rule", "remove deny rule", "set password", "raise feature"),
+            "add deny rule", "add allow rule", "set password", "remove deny rule", "raise feature"),
         sent);
     assertEquals(sent, output.lines());
   }
@@ -105,14 +104,15 @@ class ChangeSetTest {
   }
 
   @Test
-  void reportsChangesOfPausedSubjectWithoutSendingThem() throws Exception {
-    changes.add(PAUSED, Stage.SET, "add allow rule", () -> {
-      throw new AssertionError("sent");
-    });
-    addAccepted(Stage.REVOKE, "delete password");
+  void sendsOnlyProtectiveChangesWhilePaused() throws Exception {
+    changes = new ChangeSet(true);
+    Stream.of(Stage.values()).forEach(stage -> addAccepted(stage, stage.name()));
 
-    assertEquals("[paused: add allow rule]", apply().toString());
-    assertEquals(List.of("delete password"), sent);
+    assertEquals(
+        "[paused: DELETE, paused: SET, paused: RELAX, paused: FEATURES]",
+        apply().toString());
+    assertEquals(
+        List.of("DENY", "REPLACE", "REVOKE", "KEEP_MORE", "PASSWORDS", "RESTORE_PASSWORDS"), sent);
   }
 
   @Test
