@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 
 /**
  * The files of a running provisioner: {@code report.json} for the status goal, and {@code ready}
- * for the readiness probe.
+ * and {@code access-enforced} for the probes, which also check the age of the files.
  */
 final class ReportDirectory {
   private static final String READY = "ready";
+  private static final String ACCESS_ENFORCED = "access-enforced";
 
   private final Path directory;
 
@@ -29,7 +30,8 @@ final class ReportDirectory {
 
   ReportDirectory(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory);
-    Files.deleteIfExists(directory.resolve(READY));
+    signal(READY, false);
+    signal(ACCESS_ENFORCED, false);
   }
 
   /** Returns whether the last report lacks the item. */
@@ -46,12 +48,17 @@ final class ReportDirectory {
     firstSeen = seen;
     passes++;
 
-    if (result.problems().isEmpty()) {
-      replace(READY, "");
-    } else {
-      Files.deleteIfExists(directory.resolve(READY));
-    }
+    signal(ACCESS_ENFORCED, result.isAccessEnforced());
+    signal(READY, result.problems().isEmpty());
     replace("report.json", toJson(result, now));
+  }
+
+  private void signal(String name, boolean isTrue) throws IOException {
+    if (isTrue) {
+      replace(name, "");
+    } else {
+      Files.deleteIfExists(directory.resolve(name));
+    }
   }
 
   private void replace(String name, String text) throws IOException {

@@ -124,7 +124,7 @@ final class ProvisionUserCases {
         dynamicTest("denies access, optionally per host", this::enforcesDenyAcls),
         dynamicTest("changes and removes quotas", this::changesQuotas),
         dynamicTest(
-            "deletes the password, ACLs and quotas of an absent user", this::deletesAbsentUser),
+            "revokes the password, ACLs and quotas of an absent user", this::deletesAbsentUser),
         dynamicTest("leaves third-party users, ACLs and quotas alone", this::keepsThirdPartyUser),
         dynamicTest("refuses an unknown operation", this::refusesUnknownOperation));
   }
@@ -135,7 +135,7 @@ final class ProvisionUserCases {
             "adds deny rules first and removes them last",
             this::neverWidensAccessWhileChangingDenyAcls),
         dynamicTest(
-            "deletes passwords of two mechanisms", this::deletesCredentialsOfBothScramMechanisms),
+            "revokes passwords of two mechanisms", this::deletesCredentialsOfBothScramMechanisms),
         dynamicTest("reports an untrusted certificate", this::reportsUntrustedCertificate),
         dynamicTest("accepts unusual names and passwords", this::acceptsUnusualCredentials),
         dynamicTest(
@@ -300,7 +300,7 @@ final class ProvisionUserCases {
           .get();
     }
     assertEquals(
-        List.of("delete the password of user both", SUCCESS_MESSAGE),
+        List.of("revoke the password of user both", SUCCESS_MESSAGE),
         runExpectingExitCode(0, "user both absent"));
     assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user both absent"));
   }
@@ -350,8 +350,8 @@ final class ProvisionUserCases {
     runExpectingExitCode(0, "user quick consumer_byte_rate=1000 producer_byte_rate=20000000");
     assertEquals(
         List.of(
-            "user quick: consumer_byte_rate=7 (was 1000), producer_byte_rate removed"
-                + " (was 20000000)",
+            "user quick: consumer_byte_rate=7 (was 1000)",
+            "user quick: producer_byte_rate removed (was 20000000)",
             SUCCESS_MESSAGE),
         runExpectingExitCode(0, "user quick consumer_byte_rate=7"));
     assertEquals(
@@ -365,7 +365,7 @@ final class ProvisionUserCases {
     assertEquals(
         List.of(
             SUCCESS_MESSAGE,
-            "delete the password of user gone",
+            "revoke the password of user gone",
             "no longer allow User:gone write topic placed",
             "user gone: request_percentage removed (was 50)"),
         changes.stream().sorted().toList());
@@ -399,7 +399,7 @@ final class ProvisionUserCases {
       runExpectingExitCode(0, "user team", "allow team write topic placed");
       assertEquals(
           List.of(
-              "delete the password of user team",
+              "revoke the password of user team",
               "no longer allow User:team write topic placed",
               SUCCESS_MESSAGE),
           runExpectingExitCode(0, "user team absent"));

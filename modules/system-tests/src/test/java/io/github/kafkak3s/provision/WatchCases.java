@@ -8,21 +8,19 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
-import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.yaml.YamlLimits;
-import io.github.kafkak3s.core.yaml.YamlNode;
-import io.github.kafkak3s.core.yaml.YamlReader;
-import io.github.kafkak3s.core.yaml.YamlScalar;
-import io.github.kafkak3s.operations.status.model.ProvisionerReport;
-import java.io.IOException;
+import io.github.kafkak3s.program.memory.CredentialMark;
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -35,6 +33,8 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -47,16 +47,15 @@ final class WatchCases {
     UserClient create(String user, String password) throws Exception;
   }
 
-  private static final String TOPIC = "watched";
+  private static final String TOPIC = WatchingPod.TOPIC;
+  private static final String NOT_AUTHORIZED = "TopicAuthorizationException";
   private static final String NOT_AUTHENTICATED = "SaslAuthenticationException";
 
   private final LocalCluster cluster;
   private final Path base;
   private final ClientFactory clients;
-  private Path pod;
-  private Path clientProperties;
+  private WatchingPod pod;
   private Admin admin;
-  private ProvisionerRun run;
 
   WatchCases(LocalCluster cluster, Path base, ClientFactory clients) {
     this.cluster = cluster;
@@ -68,26 +67,34 @@ final class WatchCases {
     return Stream.of(
         inNewPod("revokes access while other items wait or fail", this::revokesDespiteObstacles),
         inNewPod("follows a Secret that appears, changes and disappears", this::followsSecret),
-        inNewPod("reverts manual changes and recreates lost items", this::correctsDrift),
+        inNewPod("removes surplus access and recreates lost items", this::correctsDrift),
+        inNewPod("keeps manual restrictions until the user changes", this::keepsManualRestrictions),
+        inNewPod(
+            "keeps a manual password with its own iteration count", this::keepsDisguisedPassword),
+        inNewPod(
+            "keeps a revoked user's deny rule if everyone has access",
+            this::keepsDenyRuleOfRevokedUser),
+        inNewPod("stops writing when a newer pod has started", this::yieldsToNewerPod),
+        inNewPod("replaces a pod whose clock was ahead", this::replacesPodWithWrongClock),
         inNewPod("creates no user in a rebuilt cluster before the restore", this::awaitsRecovery),
         inNewPod("deletes an absent topic only once", this::keepsReappearedTopic),
-        inNewPod("only revokes absent users while paused", this::pausesCorrections),
+        inNewPod("only revokes access and sets passwords while paused", this::pausesCorrections),
         inNewPod("writes and logs nothing in 100 passes without a difference", this::staysQuiet),
         inNewPod("revokes undeclared users only on request", this::revokesUndeclaredUsers));
   }
 
   private DynamicTest inNewPod(String name, Executable test) {
     return dynamicTest(name, () -> {
-      pod = Files.createTempDirectory(base, "pod-");
-      Files.createDirectory(pod.resolve("passwords"));
-      clientProperties = cluster.writeClientProperties(cluster.preferredClientListener());
+      String listener = cluster.preferredClientListener();
+      Path clientProperties = cluster.writeClientProperties(listener);
+      pod = new WatchingPod(
+          base, clientProperties, cluster.bootstrapServers().get(listener), Duration.ofMillis(20));
       admin = Admin.create(UserClient.of(clientProperties).options());
       try {
-        writeState();
-        start();
+        pod.start();
         test.execute();
       } finally {
-        run.stop();
+        pod.close();
         admin.close();
       }
     });
@@ -95,7 +102,7 @@ final class WatchCases {
 
   private void revokesDespiteObstacles() throws Exception {
     createManually("intern", "by hand");
-    declare(
+    pod.declare(
         "backup enabled",
         "restore never",
         "restoring lost",
@@ -106,7 +113,7 @@ final class WatchCases {
         "user intern absent",
         "user unmounted");
 
-    awaitItems(
+    pod.awaitItems(
         "lost awaiting-restore",
         "invalid rejected",
         "unmounted secret-missing",
@@ -118,95 +125,205 @@ final class WatchCases {
   }
 
   private void followsSecret() throws Exception {
-    declare("user late", "allow late write topic watched");
-    awaitItems("late secret-missing");
+    pod.declare("user late", "allow late write topic watched");
+    pod.awaitItems("late secret-missing");
 
-    writePassword("late", "first");
-    awaitItems();
+    pod.writePassword("late", "first");
+    pod.awaitItems();
     assertEquals(UserClient.SUCCESS, produce("late", "first"));
 
-    writePassword("late", "second");
-    awaitItems();
+    pod.writePassword("late", "second");
+    pod.awaitItems();
     assertEquals(NOT_AUTHENTICATED, produce("late", "first"));
 
     Files.delete(pod.resolve("passwords/late"));
-    awaitItems("late secret-missing");
+    pod.awaitItems("late secret-missing");
     assertEquals(UserClient.SUCCESS, produce("late", "second"));
   }
 
   private void correctsDrift() throws Exception {
-    writePassword("drifting", "declared");
-    declare("user drifting", "allow drifting write topic watched");
+    pod.writePassword("drifting", "declared");
+    pod.declare("user drifting", "allow drifting write topic watched");
     List<AclBinding> declared = aclsOf("drifting");
 
-    createManually("drifting", "by hand");
-    run.awaitLine("no longer allow User:drifting all topic *");
-    awaitItems();
-    assertEquals(NOT_AUTHENTICATED, produce("drifting", "by hand"));
+    createAcl("drifting", AclPermissionType.ALLOW);
+    pod.run().awaitLine("no longer allow User:drifting all topic *");
+    pod.awaitItems();
+    assertTrue(
+        Files.readString(pod.resolve("report.json")).contains("no longer allow User:drifting"));
 
-    // With the provisioner's own iteration count, only authenticating reveals the change.
-    long resets = countPasswordResets();
-    admin
-        .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
-            "drifting", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4097), "disguised")))
-        .all()
-        .get();
-    awaitUntil("the password is reset", () -> countPasswordResets() > resets);
+    // A provisioner of an earlier release sets this iteration count.
+    setPassword("drifting", "outdated", 4097);
+    pod.run().awaitLine("restore the password of user drifting");
+    assertEquals(NOT_AUTHENTICATED, produce("drifting", "outdated"));
 
     admin.deleteAcls(List.of(declared.get(0).toFilter())).all().get();
-    admin
-        .alterUserScramCredentials(
-            List.of(new UserScramCredentialDeletion("drifting", ScramMechanism.SCRAM_SHA_512)))
-        .all()
-        .get();
+    deletePassword("drifting");
     admin.deleteTopics(List.of(TOPIC)).all().get();
     awaitUntil("the ACL is back", () -> aclsOf("drifting").equals(declared));
-    awaitItems();
+    pod.awaitItems();
     assertEquals(UserClient.SUCCESS, produce("drifting", "declared"));
   }
 
-  private long countPasswordResets() throws IOException {
-    return run.lines().stream()
-        .filter("set the password of user drifting"::equals)
-        .count();
+  private void keepsManualRestrictions() throws Exception {
+    pod.writePassword("leaked", "first");
+    String[] state = {"user leaked producer_byte_rate=900000", "allow leaked write topic watched"};
+    pod.declare(state);
+    createAcl("leaked", AclPermissionType.DENY);
+    setPassword("leaked", "by hand", 4096);
+    admin
+        .alterClientQuotas(List.of(new ClientQuotaAlteration(
+            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "leaked")),
+            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 500000.0)))))
+        .all()
+        .get();
+    assertLockedOut();
+
+    pod.stopContainer();
+    pod = pod.copy();
+    pod.writeState(state[1], state[0], "topic unrelated");
+    pod.start();
+    assertLockedOut();
+
+    loseMemory();
+    pod.start();
+    assertLockedOut();
+
+    // Neither a lost credential nor a new permission brings the leaked password back.
+    deletePassword("leaked");
+    pod.declare(state[0], state[1], "allow leaked read group leaked");
+    pod.awaitItems("leaked manual-password");
+    assertEquals(NOT_AUTHENTICATED, produce("leaked", "first"));
+
+    createAcl("leaked", AclPermissionType.DENY);
+    pod.awaitItems("leaked manual-password", "leaked manual-deny");
+    pod.writePassword("leaked", "second");
+    pod.awaitItems();
+    assertEquals(UserClient.SUCCESS, produce("leaked", "second"));
+  }
+
+  private void assertLockedOut() throws Exception {
+    pod.awaitItems("leaked manual-deny", "leaked manual-password", "leaked manual-quota");
+    assertTrue(Files.exists(pod.resolve("access-enforced")));
+    assertEquals(NOT_AUTHENTICATED, produce("leaked", "first"));
+    assertEquals(NOT_AUTHORIZED, produce("leaked", "by hand"));
+  }
+
+  private void keepsDisguisedPassword() throws Exception {
+    pod.writePassword("disguised", "first");
+    pod.declare("user disguised");
+    setPassword("disguised", "by hand", CredentialMark.DECLARED);
+
+    pod.awaitItems("disguised manual-password");
+    assertEquals(NOT_AUTHENTICATED, produce("disguised", "first"));
+  }
+
+  private void keepsDenyRuleOfRevokedUser() throws Exception {
+    pod.declare("user banned");
+    AclBinding everyone = createAcl("*", AclPermissionType.ALLOW);
+    AclBinding deny = createAcl("banned", AclPermissionType.DENY);
+    pod.awaitItems("banned manual-deny", "banned secret-missing");
+    pod.declare("user banned absent");
+
+    assertEquals(List.of(deny), aclsOf("banned"));
+    admin.deleteAcls(List.of(everyone.toFilter())).all().get();
+  }
+
+  private void yieldsToNewerPod() throws Exception {
+    pod.writePassword("former", "declared");
+    pod.declare("user former", "allow former write topic watched");
+    try (WatchingPod newer = pod.copy()) {
+      newer.writeState("user former absent");
+      newer.start();
+      pod.awaitItems("kafka superseded");
+      newer.awaitItems();
+      newer.stopContainer();
+    }
+
+    loseMemory();
+    pod.start();
+    pod.awaitItems("kafka superseded");
+    assertEquals(NOT_AUTHENTICATED, produce("former", "declared"));
+    assertEquals(List.of(), aclsOf("former"));
+    assertFalse(Files.exists(pod.resolve("access-enforced")));
+
+    try (WatchingPod reverted = pod.copy()) {
+      reverted.start();
+      reverted.awaitItems();
+      assertEquals(UserClient.SUCCESS, produce("former", "declared"));
+    }
+  }
+
+  private void replacesPodWithWrongClock() throws Exception {
+    Memory memory = Memory.read(admin);
+    Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofHours(1));
+    Fence predecessor = new Fence(Files.createTempDirectory(base, "pod-"), ahead);
+    assertTrue(predecessor.claim(memory));
+    memory.save();
+    pod.stopContainer();
+
+    pod = pod.copy();
+    pod.start();
+    pod.awaitItems();
+    assertFalse(predecessor.claim(Memory.read(admin)));
+    loseMemory();
+  }
+
+  /** Stops the container, and removes everything that provisioners have stored in Kafka. */
+  private void loseMemory() throws Exception {
+    pod.stopContainer();
+    Memory memory = Memory.read(admin);
+    Stream.of(Fact.values()).forEach(fact -> memory.retain(fact, Set.of()));
+    memory.save();
   }
 
   private void awaitsRecovery() throws Exception {
-    writePassword("eager", "declared");
-    declare("backup enabled", "history guarded", "user eager");
+    pod.writePassword("eager", "declared");
+    setPassword("operator", "by hand", 4096);
+    pod.declare("backup enabled", "history guarded", "user eager", "user operator");
 
-    awaitItems("eager awaiting-check");
+    pod.awaitItems("eager awaiting-check", "operator awaiting-check");
     assertEquals(NOT_AUTHENTICATED, produce("eager", "declared"));
   }
 
   private void keepsReappearedTopic() throws Exception {
-    declare("topic phoenix");
-    declare("topic phoenix absent");
-    run.awaitLine("delete topic phoenix");
+    pod.declare("topic phoenix");
+    pod.declare("topic phoenix absent");
+    pod.run().awaitLine("delete topic phoenix");
 
     admin.createTopics(List.of(new NewTopic("phoenix", 1, (short) 1))).all().get();
-    awaitItems("phoenix topic-reappeared");
-    restartContainer();
-    awaitItems("phoenix topic-reappeared");
+    pod.awaitItems("phoenix topic-reappeared");
+    pod.restartContainer();
+    pod.awaitItems("phoenix topic-reappeared");
     assertTrue(topicExists("phoenix"));
   }
 
   private void pausesCorrections() throws Exception {
-    createManually("responder", "by hand");
     createManually("intruder", "by hand");
-    writePassword("responder", "declared");
-    declare("corrections paused", "user responder", "user intruder absent", "topic postponed");
+    pod.writePassword("responder", "first");
+    pod.declare("user responder", "allow responder write topic *");
+    pod.declare(
+        "corrections paused",
+        "user responder",
+        "allow responder write topic watched",
+        "user intruder absent",
+        "topic postponed");
+    pod.writePassword("responder", "second");
 
-    awaitItems("responder paused", "postponed paused");
-    assertEquals(UserClient.SUCCESS, produce("responder", "by hand"));
+    pod.awaitItems("postponed paused");
+    assertEquals(NOT_AUTHENTICATED, produce("responder", "first"));
+    assertEquals(UserClient.SUCCESS, produce("responder", "second"));
+    assertEquals(
+        List.of(TOPIC),
+        aclsOf("responder").stream().map(acl -> acl.pattern().name()).toList());
     assertEquals(NOT_AUTHENTICATED, produce("intruder", "by hand"));
     assertFalse(topicExists("postponed"));
   }
 
   /** The passes run with read-only permissions, so Kafka would reject any write. */
   private void staysQuiet() throws Exception {
-    writePassword("observer", "declared");
-    declare(
+    pod.writePassword("observer", "declared");
+    pod.declare(
         "default min.insync.replicas=1",
         "topic tuned partitions=2 replicas=1 min.insync.replicas=1 cleanup.policy=compact,delete",
         "topic former absent",
@@ -216,19 +333,20 @@ final class WatchCases {
         "allow observer describe-configs cluster *",
         "allow observer describe topic *",
         "allow observer describe-configs topic *");
-    clientProperties = pod.resolve("observer.properties");
+    Path clientProperties = pod.resolve("observer.properties");
+    pod.useClient(clientProperties);
     try (Writer writer = Files.newBufferedWriter(clientProperties)) {
       clients.create("observer", "declared").options().store(writer, null);
     }
-    restartContainer();
+    pod.restartContainer();
 
-    awaitPasses(100);
+    pod.awaitPasses(100);
     assertEquals(
         List.of(Provision.APPLIED_MESSAGE, Provision.SETTLED_MESSAGE),
         Files.readAllLines(pod.resolve("log")));
 
-    declare("topic forbidden");
-    awaitItems("forbidden rejected");
+    Files.writeString(pod.resolve("cluster.state"), "\ntopic forbidden", StandardOpenOption.APPEND);
+    pod.run().awaitLine("failed: create topic forbidden");
   }
 
   private void revokesUndeclaredUsers() throws Exception {
@@ -236,17 +354,17 @@ final class WatchCases {
     createManually("stray", "by hand");
     createManually("tool-1", "by hand");
     createManually(oddName, "by hand");
-    declare("exempt tool-*");
-    List<String> undeclared = new ArrayList<>(names("undeclaredUsers"));
+    pod.declare("exempt tool-*");
+    List<String> undeclared = new ArrayList<>(pod.names("undeclaredUsers"));
     assertTrue(undeclared.remove("stray") && undeclared.remove(oddName), undeclared::toString);
     assertFalse(undeclared.contains("tool-1"));
-    assertTrue(names("undeclaredTopics").contains("unrelated"));
+    assertTrue(pod.names("undeclaredTopics").contains("unrelated"));
     assertEquals(UserClient.SUCCESS, produce("stray", "by hand"));
 
     // The other users include the user with which this test connects.
     List<String> state = new ArrayList<>(List.of("undeclared revoke", "exempt tool-*"));
     undeclared.forEach(name -> state.add("exempt " + name));
-    declare(state.toArray(String[]::new));
+    pod.declare(state.toArray(String[]::new));
 
     assertEquals(NOT_AUTHENTICATED, produce("stray", "by hand"));
     assertEquals(List.of(), aclsOf(oddName));
@@ -254,97 +372,35 @@ final class WatchCases {
     assertEquals(1, aclsOf("*").size(), "a deny rule for everyone must stay");
   }
 
-  private void start() throws Exception {
-    run = ProvisionerRun.inTestJvm(
-        List.of(
-            "--watch=" + pod,
-            "--interval-ms=20",
-            pod.resolve("cluster.state").toString(),
-            clientProperties.toString(),
-            pod.resolve("passwords").toString(),
-            cluster.bootstrapServers().get(cluster.preferredClientListener())),
-        pod.resolve("log"));
-    awaitUntil("there is a report", () -> Files.exists(pod.resolve("report.json")));
-  }
-
-  private void restartContainer() throws Exception {
-    run.stop();
-    awaitUntil("the provisioner has stopped", run::hasEnded);
-    Files.delete(pod.resolve("report.json"));
-    start();
-  }
-
-  private void declare(String... lines) throws Exception {
-    writeState(lines);
-    awaitPasses(5);
-  }
-
-  private void writeState(String... lines) throws IOException {
-    replace(
-        "cluster.state", "login scram-sha-512\ntopic " + TOPIC + "\n" + String.join("\n", lines));
-  }
-
-  private void writePassword(String user, String password) throws IOException {
-    replace("passwords/" + user, password);
-  }
-
-  private void replace(String file, String text) throws IOException {
-    Files.move(
-        Files.writeString(pod.resolve("new"), text),
-        pod.resolve(file),
-        StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private YamlNode report() throws IOException {
-    return YamlReader.readSingleDocument(
-            "", Files.readString(pod.resolve("report.json")), YamlLimits.MANIFESTS, new Findings())
-        .orElseThrow();
-  }
-
-  private List<ProvisionerReport.Item> itemsAsStatusReadsThem() throws IOException {
-    return ProvisionerReport.parse(Files.readString(pod.resolve("report.json")))
-        .orElseThrow()
-        .items();
-  }
-
-  private List<String> names(String field) throws IOException {
-    return report().scalarsAt(field).stream().map(YamlScalar::text).toList();
-  }
-
-  private void awaitPasses(int count) throws Exception {
-    int last = Integer.parseInt(report().textAt("pass")) + count;
-    awaitUntil(
-        "pass " + last + " has ended", () -> Integer.parseInt(report().textAt("pass")) >= last);
-  }
-
-  /** Waits until the report has exactly these names and codes, and checks the readiness file. */
-  private void awaitItems(String... expected) throws Exception {
-    Set<String> items;
-    int attempts = 0;
-    do {
-      awaitPasses(5);
-      items = itemsAsStatusReadsThem().stream()
-          .map(item -> item.name() + " " + item.reason())
-          .collect(Collectors.toSet());
-    } while (!items.equals(Set.of(expected)) && ++attempts < 30);
-    assertEquals(Set.of(expected), items, run.lines().toString());
-    assertEquals(items.isEmpty(), Files.exists(pod.resolve("ready")));
-  }
-
   /** Sets a password, and allows the user all operations on all topics. */
   private void createManually(String user, String password) throws Exception {
+    setPassword(user, password, 4096);
+    createAcl(user, AclPermissionType.ALLOW);
+  }
+
+  private void setPassword(String user, String password, int iterations) throws Exception {
+    ScramCredentialInfo info = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, iterations);
     admin
-        .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
-            user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), password)))
+        .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(user, info, password)))
         .all()
         .get();
+  }
+
+  private void deletePassword(String user) throws Exception {
     admin
-        .createAcls(List.of(new AclBinding(
-            new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
-            new AccessControlEntry(
-                "User:" + user, "*", AclOperation.ALL, AclPermissionType.ALLOW))))
+        .alterUserScramCredentials(
+            List.of(new UserScramCredentialDeletion(user, ScramMechanism.SCRAM_SHA_512)))
         .all()
         .get();
+  }
+
+  /** Allows or denies all operations on all topics. */
+  private AclBinding createAcl(String user, AclPermissionType type) throws Exception {
+    AclBinding acl = new AclBinding(
+        new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
+        new AccessControlEntry("User:" + user, "*", AclOperation.ALL, type));
+    admin.createAcls(List.of(acl)).all().get();
+    return acl;
   }
 
   private List<AclBinding> aclsOf(String user) throws Exception {

@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,14 +97,15 @@ public final class DesiredState {
   }
 
   /**
-   * Returns whether all parts of a split state are present and belong to the same commit. Each part
-   * has a line such as {@code part <checksum> 3}, with the number of parts.
+   * Returns whether all parts of a split state are present and belong to the same commit. All parts
+   * have the same lines, such as {@code part <checksum> 3}, with the number of parts.
    */
   public boolean isComplete() {
     List<Item> parts = itemsOfKind("part");
+    Map<String, Integer> counts = new HashMap<>();
+    parts.forEach(part -> counts.merge(part.toString(), 1, Integer::sum));
     return parts.stream()
-        .allMatch(part -> part.name().equals(parts.get(0).name())
-            && Integer.parseInt(part.token(2)) == parts.size());
+        .allMatch(part -> counts.get(part.toString()) == Integer.parseInt(part.token(2)));
   }
 
   public boolean hasItem(String kind, String name) {

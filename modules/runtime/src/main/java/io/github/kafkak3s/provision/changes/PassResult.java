@@ -46,6 +46,11 @@ public final class PassResult {
     return unapplied.stream().noneMatch(item -> item.subject().equals(Subject.KAFKA));
   }
 
+  /** Returns whether the users were compared, and all revocations and new passwords are applied. */
+  public boolean isAccessEnforced() {
+    return hasStarted() && unapplied.stream().noneMatch(Unapplied::mayLeaveAccess);
+  }
+
   public boolean isCompleteComparison() {
     return hasStarted() && !has(Code.NOT_COMPARED);
   }

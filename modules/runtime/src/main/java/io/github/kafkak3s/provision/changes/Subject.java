@@ -29,6 +29,10 @@ public final class Subject {
     return new Subject("user", name);
   }
 
+  boolean isUser() {
+    return kind.equals("user");
+  }
+
   public String kind() {
     return kind;
   }

@@ -100,6 +100,14 @@ public final class Unapplied {
     return isRevocation;
   }
 
+  /** Returns whether a revoked permission or a replaced password may still work. */
+  boolean mayLeaveAccess() {
+    boolean isFailedWrite = code == Code.RETRYING || state() == State.FAILED;
+    return isRevocation
+        || subject.equals(Subject.USERS)
+        || (subject.isUser() && isFailedWrite && code != Code.PASSWORD_LOST);
+  }
+
   /** Returns the command lines of Kafka's tools that remove the difference, if there are any. */
   public List<String> commands() {
     return commands;
