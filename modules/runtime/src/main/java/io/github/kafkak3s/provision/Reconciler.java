@@ -59,7 +59,7 @@ final class Reconciler implements AutoCloseable {
     PlacementGoals goals = new PlacementGoals(state);
     BackupLedger ledger = new BackupLedger(client);
     this.moves = new MoveSchedule(state, goals, ledger, log);
-    this.topics = new TopicSteps(state, goals, ledger, moves, log);
+    this.topics = new TopicSteps(client, state, goals, ledger, moves, log);
     this.isPaused = state.hasItem("corrections", "paused");
   }
 

@@ -16,7 +16,8 @@ final class SingleRun {
   private static final int NOT_YET = 1;
   private static final int NEEDS_USER = 2;
 
-  private static final long RETRY_MILLIS = 3_000;
+  private static final long FIRST_RETRY_MILLIS = 100;
+  private static final long LONGEST_RETRY_MILLIS = 3_000;
   private static final long MOVE_POLL_MILLIS = 1_000;
 
   private final Reconciler reconciler;
@@ -57,6 +58,7 @@ final class SingleRun {
   /** A rejected change is retried once, because a concurrent run may have applied it first. */
   private PassResult repeatWhileWaiting() throws IOException, InterruptedException {
     boolean wasRejected = false;
+    long retryMillis = FIRST_RETRY_MILLIS;
     while (true) {
       PassResult result = reconciler.runPass();
       boolean isRejected = result.has(Code.REJECTED);
@@ -69,7 +71,8 @@ final class SingleRun {
         }
       }
       wasRejected = isRejected;
-      Thread.sleep(RETRY_MILLIS);
+      Thread.sleep(isRejected ? LONGEST_RETRY_MILLIS : retryMillis);
+      retryMillis = Math.min(LONGEST_RETRY_MILLIS, 2 * retryMillis);
     }
   }
 

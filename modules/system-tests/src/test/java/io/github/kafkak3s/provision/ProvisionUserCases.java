@@ -365,8 +365,8 @@ final class ProvisionUserCases {
     assertEquals(
         List.of(
             SUCCESS_MESSAGE,
-            "revoke the password of user gone",
             "no longer allow User:gone write topic placed",
+            "revoke the password of user gone",
             "user gone: request_percentage removed (was 50)"),
         changes.stream().sorted().toList());
     assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, "user gone absent"));

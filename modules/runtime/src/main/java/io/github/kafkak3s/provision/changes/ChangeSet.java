@@ -95,8 +95,9 @@ public final class ChangeSet {
     }
   }
 
-  private static final long PROPAGATION_POLL_MILLIS = 200;
-  private static final int MAX_PROPAGATION_CHECKS = 100;
+  private static final long FIRST_POLL_MILLIS = 25;
+  private static final long LONGEST_POLL_MILLIS = 1_000;
+  private static final int MAX_PROPAGATION_CHECKS = 35;
 
   /** The limit keeps requests from timing out while they are queued in the client. */
   private static final int MAX_CONCURRENT_REQUESTS = 50;
@@ -261,7 +262,7 @@ public final class ChangeSet {
   private static void awaitPropagation(PropagationCheck check)
       throws ExecutionException, InterruptedException {
     for (int attempt = 0; attempt < MAX_PROPAGATION_CHECKS; attempt++) {
-      Thread.sleep(PROPAGATION_POLL_MILLIS);
+      Thread.sleep(Math.min(LONGEST_POLL_MILLIS, FIRST_POLL_MILLIS << attempt));
       if (check.hasPropagated()) {
         return;
       }

@@ -31,6 +31,7 @@ public final class Unapplied {
     SLOW_MOVE(State.WAITING),
     KEEPS_LESS(State.HELD),
     TOPIC_REAPPEARED(State.HELD),
+    RETENTION_SUSPENDED(State.HELD),
     MANUAL_DENY(State.HELD),
     MANUAL_QUOTA(State.HELD),
     MANUAL_PASSWORD(State.HELD),
