@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.transition;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.cluster.Confirmation;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A commit of a cluster with the brokers 0 and 1. To revert, a test uses an earlier instance. */
 public record GeneratedCommit(Bundle bundle) {
@@ -29,6 +32,21 @@ public record GeneratedCommit(Bundle bundle) {
   /** Generates a commit on top of this commit, without checking the change. */
   public GeneratedCommit next(String... spec) {
     return generate(asCommitted(), String.join("\n  ", spec));
+  }
+
+  /** Like {@link #next}, with a value for the parameter {@code deleteRecords}. */
+  public GeneratedCommit confirm(String deleteRecords, String... spec) {
+    List<Confirmation> confirmations =
+        Stream.of(deleteRecords.split(",", -1)).map(Confirmation::parse).toList();
+    return generate(asCommitted().withConfirmations(confirmations), String.join("\n  ", spec));
+  }
+
+  /** Generates on top of these uncommitted files, with the given parent commits. */
+  public GeneratedCommit edit(List<GeneratedCommit> parents, String... spec) {
+    List<ParentCommit> commits = IntStream.range(0, parents.size())
+        .mapToObj(i -> new ParentCommit("commit" + i, parents.get(i).asCommitted()))
+        .toList();
+    return generate(asCommitted().withParents(() -> commits), String.join("\n  ", spec));
   }
 
   /** Returns the findings of {@code check}. */
