@@ -4,65 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.mockito.Mockito.clearInvocations;
-import static org.mockito.Mockito.mockingDetails;
-import static org.mockito.Mockito.when;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
-import org.apache.maven.api.plugin.testing.InjectMojo;
 import org.apache.maven.api.plugin.testing.MojoExtension;
 import org.apache.maven.api.plugin.testing.MojoTest;
-import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoFailureException;
-import org.apache.maven.plugin.logging.Log;
-import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the plans of {@code plan}, {@code generate} and {@code check} on the example project. */
 @MojoTest
 @Basedir("src/test/resources/goals")
-class PlanGoalsTest {
-  @Inject
-  private Log log;
-
-  @Inject
-  private MavenSession session;
-
-  @TempDir
-  private Path directory;
-
-  private PlanMojo plan;
-  private GenerateMojo generate;
-  private CheckMojo check;
-
+class PlanGoalsTest extends GitProjectCases {
   @BeforeEach
-  void copyExample(
-      @InjectMojo(goal = "plan", pom = "pom.xml") PlanMojo planGoal,
-      @InjectMojo(goal = "generate", pom = "pom.xml") GenerateMojo generateGoal,
-      @InjectMojo(goal = "check", pom = "pom.xml") CheckMojo checkGoal)
-      throws Exception {
-    plan = planGoal;
-    generate = generateGoal;
-    check = checkGoal;
-    when(session.getExecutionRootDirectory()).thenReturn(directory.toString());
-    for (AbstractGoalMojo goal : List.of(plan, generate, check)) {
-      MojoExtension.setVariableValueToObject(goal, "project", new MavenProject());
-    }
-    MojoExtension.setVariableValueToObject(plan, "variables", Map.of());
-    MojoExtension.setVariableValueToObject(generate, "skipLint", true);
-    MojoExtension.setVariableValueToObject(check, "base", "main");
+  void copyExample() throws IOException {
     Files.copy(
         CaseFiles.repositoryRoot().resolve("example-project/kafka.yaml"),
         directory.resolve("kafka.yaml"));
@@ -105,6 +67,30 @@ class PlanGoalsTest {
       assertEquals(1, output.lines().count(), output);
       assertTrue(report("plan.md").contains("No changes for `orders`"));
     }
+  }
+
+  @Test
+  void hasNoPlanIfCiBuildLacksItsBase() throws Exception {
+    commitToMain();
+    for (String variable : List.of("GITHUB_BASE_REF", "CI_MERGE_REQUEST_DIFF_BASE_SHA", "CI")) {
+      MojoExtension.setVariableValueToObject(plan, "variables", Map.of(variable, "unfetched"));
+      assertFalse(run(plan).contains("No changes"));
+      assertTrue(report("plan.md").contains("**There is no plan**"));
+      assertTrue(report("plan.json").contains("\"base\": null"));
+    }
+  }
+
+  @Test
+  void listsRemovedBackupVolumeAsDeletion() throws Exception {
+    Files.writeString(
+        directory.resolve("pvc.yaml"),
+        "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups, namespace: orders}}");
+    String backup = "\n  backup: {repository: 'pvc:backups/kafka'}\n  extraManifests: [pvc.yaml]";
+    edit("\nspec:", "\nspec:" + backup);
+    commitToMain();
+    edit(backup, "");
+    String output = run(plan);
+    assertTrue(output.contains("Deletes records\n  - PersistentVolumeClaim backups"), output);
   }
 
   @Test
@@ -153,41 +139,5 @@ class PlanGoalsTest {
 
   private static String sectionsOf(String output) {
     return output.substring(output.indexOf("Deletes records"), output.indexOf("Manual steps"));
-  }
-
-  private void commitToMain() throws Exception {
-    run(generate);
-    git("init", "-q", "-b", "main");
-    git("add", "kafka.yaml", "deploy");
-    git("-c", "user.name=test", "-c", "user.email=test@example.org", "commit", "-qm", "Deploy");
-  }
-
-  private void edit(String text, String replacement) throws IOException {
-    Path file = directory.resolve("kafka.yaml");
-    assertTrue(Files.readString(file).contains(text), text);
-    Files.writeString(file, Files.readString(file).replace(text, replacement));
-  }
-
-  /** Reads a report, with the short commands of a project that declares the plugin. */
-  private String report(String name) throws IOException {
-    return Files.readString(directory.resolve("target/kafka-k3s").resolve(name))
-        .replaceAll("mvn \\S+:", "mvn kafka-k3s:");
-  }
-
-  private String run(AbstractGoalMojo goal) throws Exception {
-    clearInvocations(log);
-    goal.execute();
-    return mockingDetails(log).getInvocations().stream()
-        .filter(call -> call.getMethod().getName().matches("info|warn|error"))
-        .map(call -> call.getArguments()[0] + "\n")
-        .collect(Collectors.joining());
-  }
-
-  private void git(String... arguments) throws Exception {
-    ProcessBuilder command = new ProcessBuilder("git").directory(directory.toFile());
-    command.command().addAll(List.of(arguments));
-    Process git = command.redirectErrorStream(true).start();
-    String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, git.waitFor(), output);
   }
 }

@@ -88,6 +88,9 @@ public final class KafkaCompiler {
     OrderedParallel.mapInOrder(
         clusters, MIN_ENVIRONMENTS_FOR_PARALLELISM, defaults::render, rendering -> {
           TeamLimits.check(rendering);
+          rendering
+              .cluster()
+              .ifPresent(cluster -> PartitionLimit.check(cluster, rendering.findings()));
           environments.addCluster(rendering, extras.select(rendering));
         });
     Compilation compilation = environments.toCompilation(text.orElseThrow(), findings);

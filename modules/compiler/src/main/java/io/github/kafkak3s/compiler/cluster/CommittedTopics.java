@@ -28,7 +28,7 @@ public record CommittedTopics(
   static final CommittedTopics NONE = new CommittedTopics(
       TopicRetention.KAFKA_DEFAULTS, Map.of(), Map.of(), Map.of(), Map.of(), false);
 
-  List<Topic> declarationsOf(Topic topic) {
+  public List<Topic> declarationsOf(Topic topic) {
     return declarations.getOrDefault(topic.name(), List.of());
   }
 

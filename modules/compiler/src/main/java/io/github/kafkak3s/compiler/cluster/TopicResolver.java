@@ -15,9 +15,11 @@ import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.OptionStatus;
+import io.github.kafkak3s.core.kafka.PropertyUnit;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -130,13 +132,7 @@ final class TopicResolver {
     OptionStatus status = catalogue.status(OptionScope.TOPIC, name, Map.of());
     if (status.status() != OptionStatus.Status.KNOWN
         && status.status() != OptionStatus.Status.OUTSIDE) {
-      // Suggest the millisecond property, because topics have no properties in hours or minutes.
-      String help = name.matches("log\\..*\\.(hours|minutes)")
-          ? catalogue
-                  .status(OptionScope.TOPIC, name.replaceFirst("[a-z]+$", "ms"), Map.of())
-                  .help()
-              + ", in milliseconds"
-          : status.help();
+      String help = suggestConversion(name, option.text().strip()).orElse(status.help());
       findings.add(UNKNOWN_OPTION, option.keyLocation(), status.message(), help);
       return Optional.empty();
     }
@@ -165,6 +161,25 @@ final class TopicResolver {
     }
     return Optional.of(
         status.option().map(definition -> definition.normalize(text)).orElse(text));
+  }
+
+  /** Returns help for a property in a unit that topics lack, such as {@code retention.hours}. */
+  private Optional<String> suggestConversion(String name, String value) {
+    return PropertyUnit.of(name)
+        .filter(unit -> unit != PropertyUnit.MILLISECONDS && unit != PropertyUnit.BYTES)
+        .flatMap(unit -> findTopicProperty(unit.toBaseProperty(name))
+            .map(property -> unit.withSymbol(value)
+                .map(converted -> "write \"%s: %s\"".formatted(property, converted))
+                .orElse("use %s, and write its value with a unit".formatted(property))));
+  }
+
+  /** Finds a topic property by its own name, or by the name of its default on the brokers. */
+  private Optional<String> findTopicProperty(String name) {
+    return catalogue.options(OptionScope.TOPIC).stream()
+        .filter(option ->
+            option.name().equals(name) || option.brokerPropertyName().equals(Optional.of(name)))
+        .map(KafkaOption::name)
+        .findFirst();
   }
 
   private void checkReplicas(

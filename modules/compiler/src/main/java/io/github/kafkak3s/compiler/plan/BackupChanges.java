@@ -34,18 +34,45 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
       }
       if (!was.equals(now)) {
         Action action = Action.of(!was.isEmpty(), !now.isEmpty());
-        List<Detail> details = Detail.between(was, now);
-        Section section = Section.BACKUPS;
-        if (action == Action.CHANGE
-            && subject == Subject.BACKUPS
-            && keptHours(after) < keptHours(before)) {
-          section = Section.DELETES_RECORDS;
-          details.add(Detail.of("prune", "deletes the older backups"));
-        }
-        changes.add(Change.unnamed(section, action, subject, describe(subject, action, details)));
+        List<Detail> details = new ArrayList<>(describe(subject, action, Detail.between(was, now)));
+        List<Detail> deletions =
+            subject == Subject.BACKUPS ? deletionsOfBackups(action) : deletionsOfRestore(action);
+        details.addAll(deletions);
+        changes.add(Change.unnamed(
+            deletions.isEmpty() ? Section.BACKUPS : Section.DELETES_RECORDS,
+            action,
+            subject,
+            details));
       }
     }
     return changes;
+  }
+
+  private List<Detail> deletionsOfBackups(Action action) {
+    List<Detail> deletions = new ArrayList<>();
+    if (action == Action.CHANGE && keptHours(after) < keptHours(before)) {
+      deletions.add(Detail.of("prune", "deletes the older backups"));
+    }
+    if (hasNewValue(Subject.BACKUPS, "startOver")) {
+      deletions.add(Detail.of("prune", "abandons the backups up to that time, so they expire"));
+    }
+    return deletions;
+  }
+
+  private List<Detail> deletionsOfRestore(Action action) {
+    Detail resumes =
+        Detail.of("retention", "suspended retention resumes, and deletes expired records");
+    if (action == Action.DELETE) {
+      return List.of(resumes, Detail.of("prune", "pruning resumes"));
+    }
+    return action == Action.CHANGE && hasNewValue(Subject.RESTORE, "restore/id")
+        ? List.of(resumes)
+        : List.of();
+  }
+
+  private boolean hasNewValue(Subject subject, String key) {
+    String value = settingsFile(subject, after).get(key);
+    return value != null && !value.equals(settingsFile(subject, before).get(key));
   }
 
   /** The settings of earlier releases do not name the share, so only its mount path is compared. */
@@ -56,14 +83,14 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
 
   private static List<Detail> describe(Subject subject, Action action, List<Detail> details) {
     if (subject == Subject.RESTORE && action == Action.DELETE) {
-      return List.of(
-          Detail.of("retention", "suspended retention resumes, and deletes expired records"),
-          Detail.of("prune", "pruning resumes"));
+      return List.of();
     }
     return switch (action) {
       case ADD -> details.stream().map(Detail::asInitialValue).toList();
       case CHANGE -> details;
-      case DELETE -> List.of(Detail.of("state", "turned off; the repository is kept"));
+      case DELETE ->
+        List.of(
+            Detail.of("state", "turned off; the repository is kept unless its volume is deleted"));
     };
   }
 

@@ -52,7 +52,8 @@ public final class Planner implements ComparisonListener {
     List<Change> changes = new ArrayList<>(compareContents(before, after));
     changes.addAll(new ClusterChanges(before, after, acceptedRuleIds).list());
     changes.addAll(new NodeChanges(before, after).list());
-    changes.addAll(new ObjectChanges(before, after).list());
+    new ObjectChanges(before, after)
+        .list().stream().map(new RemovedVolumes(before)::classify).forEach(changes::add);
     add(directory, changes);
   }
 

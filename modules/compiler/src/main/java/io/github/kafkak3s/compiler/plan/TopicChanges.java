@@ -147,7 +147,7 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     if (before.nodes().isEmpty()) {
       return Optional.empty();
     }
-    List<Detail> losses = BrokerRetention.of(before).lossesTo(BrokerRetention.of(after)).stream()
+    List<Detail> losses = BrokerRetention.lossesBetween(before, after).stream()
         .map(loss -> Detail.of(RETENTION, "default " + describe(loss)))
         .toList();
     if (losses.isEmpty()) {

@@ -130,7 +130,8 @@ public record ConfigValue(String name, String text, SourceLocation location, Fin
     if (number <= 0) {
       return;
     }
-    if (number < 1000 && LARGE_SIZE_PROPERTY.matcher(name).matches()) {
+    long smallestLikelySize = RETENTION_PROPERTY.matcher(name).matches() ? 100_000 : 1000;
+    if (number < smallestLikelySize && LARGE_SIZE_PROPERTY.matcher(name).matches()) {
       warn(number + " bytes", number + "Mi", number + "B");
     }
     if (!LONG_TIME_PROPERTY.matcher(name).matches()) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.spec;
 
+import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.diagnostics.TopicRules;
@@ -21,7 +22,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
       "partitions",
       ValueTypes.integer(1, 10_000),
       "`num.partitions` when the topic is created",
-      "The number of partitions. Increasing it adds partitions to an existing topic."
+      "The number of partitions; a new value can be at most 9,900. Increasing it adds partitions to an existing topic."
           + " Decreasing it is an error, because Kafka cannot remove partitions.");
   public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SECTION_TYPE.optional(
       "replicationFactor",

@@ -47,6 +47,33 @@ class RetentionPlanTest {
   }
 
   @Test
+  void showsDeclaredChangeAndRequestOfIntermediateCommit() {
+    GeneratedCommit base = first(ledger(""));
+    String plan =
+        deletions(base, base.next(ledger("retention.ms: 14d")).next(ledger("retention.ms: 10d")));
+    assertTrue(plan.contains("7 days -> 10 days"), plan);
+    assertTrue(plan.contains("if the live retention time is above 10 days (up to 14 days)"), plan);
+  }
+
+  @Test
+  void listsLowerDefaultOfPoolThatIsNotTheStrictest() {
+    String pool =
+        "\nenvironments: {kafka: {spec: {nodePools: {extra: {config: {log.retention.ms: %s}}}}}}";
+    GeneratedCommit base = first(pool.formatted("30d"));
+    assertTrue(deletions(base, base.next(pool.formatted("20d"))).contains("30 days -> 20 days"));
+  }
+
+  @Test
+  void listsAbandonedBackups() {
+    String backup = "backup: {repository: 'pvc:backups/kafka'%s}";
+    GeneratedCommit base = first(backup.formatted(""));
+    GeneratedCommit abandoned = base.next(backup.formatted(", startOver: 2026-01-01T00:00:00Z"));
+    assertTrue(deletions(base, abandoned).contains("abandons the backups"));
+    assertEquals("", deletions(abandoned, base));
+    assertEquals("", deletions(base, base.next("namespace: {create: false}")));
+  }
+
+  @Test
   void listsRevertToProvisionerThatHoldsNothing() {
     GeneratedCommit current = first(ledger(""));
     GeneratedCommit older = edit(current, text -> text.replaceAll("(?m)^ {4}inherited .*\n", ""));

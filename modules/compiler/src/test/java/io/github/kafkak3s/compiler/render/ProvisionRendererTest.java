@@ -44,11 +44,12 @@ class ProvisionRendererTest {
         states.add(state);
       }
     }
-    String partLine = states.get(0).substring(states.get(0).lastIndexOf("\npart ") + 1);
-    assertTrue(partLine.endsWith(" " + states.size() + "\n"), partLine);
-    assertTrue(states.stream().allMatch(state -> state.endsWith(partLine)));
+    String checksums = states.get(0).substring(states.get(0).indexOf("\npart "));
+    assertTrue(checksums.contains(" " + states.size() + "\n"), checksums);
+    assertTrue(states.stream().allMatch(state -> state.endsWith(checksums)));
     assertEquals(
-        ProvisionState.renderDesiredState(cluster), String.join("", states).replace(partLine, ""));
+        sortedLines(ProvisionState.renderDesiredState(cluster)),
+        sortedLines(String.join("", states)));
     Object volume = Trees.valueAt(
         renderDeployment("{" + topics + "}"), "spec", "template", "spec", "volumes", 0);
     assertEquals(states.size(), Trees.listAt(volume, "projected", "sources").size());
@@ -178,5 +179,9 @@ class ProvisionRendererTest {
         .findFirst()
         .orElseThrow()
         .tree();
+  }
+
+  private static List<String> sortedLines(String state) {
+    return StateFile.parse(state).lines().stream().map(StateLine::text).sorted().toList();
   }
 }

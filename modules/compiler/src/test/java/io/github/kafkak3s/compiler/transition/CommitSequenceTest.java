@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
@@ -15,8 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the findings about retention, users and backups for reverts and for followed advice. */
 class CommitSequenceTest {
@@ -43,7 +48,8 @@ class CommitSequenceTest {
     GeneratedCommit month = first(ledger("retention.ms: 365d")).next(ledger("retention.ms: 30d"));
     GeneratedCommit year = month.next(ledger("retention.ms: 365d"));
     assertRules(month, year);
-    assertTrue(assertRules(year, month, "KK9517").contains("will keep the current settings"));
+    assertTrue(
+        assertRules(year, month, "KK9517").contains("deleteRecords=ledger:time=31536000000"));
     assertTrue(assertRules(year, year.next(ledger("retention.ms: 30d")), "KK9517")
         .contains("Kafka deletes"));
     assertRules(year, first(ledger("")), "KK9522");
@@ -52,7 +58,7 @@ class CommitSequenceTest {
   @Test
   void reportsConfirmedDeletionAlthoughKafkaYamlIsUnchanged() {
     GeneratedCommit held = first(ledger(""));
-    GeneratedCommit confirmed = held.next(ledger("retention.ms: -1")).next(ledger(""));
+    GeneratedCommit confirmed = held.confirm("ledger:time=-1", ledger(""));
     assertTrue(assertRules(held, confirmed, "KK9517").contains("from unlimited to 7 days"));
   }
 
@@ -82,19 +88,67 @@ class CommitSequenceTest {
   }
 
   @Test
-  void requestsReductionFromEitherSideOfMergeConflict() {
-    TreeMap<String, String> files =
-        new TreeMap<>(first(ledger("retention.ms: 5000")).bundle().files());
-    String line = "    topic ledger retention.ms=5000\n";
-    String conflict =
-        "<<<<<<< HEAD\n" + line.replace("5000", "9000") + "=======\n" + line + ">>>>>>> other\n";
-    files.replaceAll((name, text) -> text.replace(line, conflict));
-    List<String> state = new GeneratedCommit(new Bundle("kafka", files))
-        .next(ledger("retention.ms: 5000"))
-        .stateLines();
-    assertTrue(
-        state.stream().anyMatch(each -> each.startsWith("replaces ledger time=9000 ")),
-        state::toString);
+  void mergeRequestsOnlyValuesBelowBothParents() {
+    GeneratedCommit reverted = first(ledger("retention.ms: 7d"));
+    GeneratedCommit branch = reverted.next(ledger("retention.ms: 30d"));
+    List<GeneratedCommit> parents = List.of(branch, reverted);
+    assertEquals(reverted, branch.edit(parents, ledger("retention.ms: 7d")));
+    assertFalse(hasRequest(branch.edit(parents, ledger("retention.ms: 10d"))));
+    assertFalse(hasRequest(branch.edit(parents, ledger("retention.ms: 7d, retention.bytes: 2Gi"))));
+    assertTrue(hasRequest(branch.edit(parents, ledger("retention.ms: 5d"))));
+  }
+
+  private static boolean hasRequest(GeneratedCommit commit) {
+    return commit.stateLines().stream().anyMatch(line -> line.startsWith("replaces "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compact, delete", "delete, compact"})
+  void keepsAllRecordsIfAdviceAboutCleanupPolicyIsFollowed(String was, String now) {
+    GeneratedCommit before = first(ledger("cleanup.policy: " + was));
+    GeneratedCommit after = before.next(ledger("cleanup.policy: " + now));
+    String help = after.checkAgainst(before).get(0).help();
+    assertTrue(help.contains("both delete records"), help);
+    GeneratedCommit advised = after.next(ledger(Pattern.compile("\"(.*?)\"")
+        .matcher(help)
+        .results()
+        .map(setting -> setting.group(1))
+        .collect(Collectors.joining(", "))));
+    assertRules(before, advised);
+    assertRules(after, advised);
+  }
+
+  @Test
+  void rejectsLowerDefaultWhileProtectionMayBePaused() {
+    String paused = "provisioner: {paused: true}";
+    String lower = "config: {log.retention.ms: 1d}";
+    String topic = ledger("retention.ms: 7d");
+    GeneratedCommit pending = first(paused, topic);
+    assertRules(pending, pending.next(paused, lower, topic), "KK9517", "KK9523");
+    assertRules(pending, pending.next(lower, topic), "KK9517", "KK9523");
+    GeneratedCommit resumed = pending.next(topic);
+    assertRules(resumed, resumed.next(lower, topic), "KK9517");
+  }
+
+  @Test
+  void warnsIfGroupOffsetsExpireSooner() {
+    GeneratedCommit week = first();
+    GeneratedCommit day = week.next("config: {offsets.retention.minutes: 1d}");
+    GeneratedCommit month = week.next("config: {offsets.retention.minutes: 30d}");
+    assertTrue(assertRules(week, day, "KK9517").contains("from 7 days to 1 day"));
+    assertTrue(assertRules(month, week, "KK9517").contains("minutes: 43200"));
+    assertRules(day, month);
+  }
+
+  @Test
+  void guardsDeletionOnlyAfterFirstCommit() {
+    String absent = "topics: {ledger: {state: absent}}";
+    assertTrue(first(absent).next(absent).stateLines().contains("topic ledger absent"));
+    assertTrue(first(ledger(""))
+        .next(absent)
+        .next(absent)
+        .stateLines()
+        .contains("topic ledger absent guarded"));
   }
 
   @Test

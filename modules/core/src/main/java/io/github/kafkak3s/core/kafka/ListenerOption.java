@@ -1,6 +1,5 @@
 package io.github.kafkak3s.core.kafka;
 
-import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.kafka.OptionStatus.Status;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,7 +57,7 @@ public record ListenerOption(String option) {
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " does not know " + wanted
             + " as a listener setting",
-        NearestName.didYouMeanHint(wanted, catalogue.names(OptionScope.BROKER)));
+        PropertyUnit.suggest(wanted, catalogue.names(OptionScope.BROKER)));
   }
 
   private boolean hasMechanismPrefix() {

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.core.kafka;
 
-import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.OptionStatus.Status;
 import java.util.List;
@@ -31,7 +30,7 @@ record UndefinedOptionClassifier(OptionCatalogue catalogue, OptionScope kind, St
     return OptionStatus.of(
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " has no setting " + name,
-        NearestName.didYouMeanHint(name, catalogue.names(kind)));
+        PropertyUnit.suggest(name, catalogue.names(kind)));
   }
 
   private OptionStatus statusIfInOtherRelease(List<KafkaRelease> definingReleases) {
