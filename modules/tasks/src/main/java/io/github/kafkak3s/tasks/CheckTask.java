@@ -36,7 +36,7 @@ public record CheckTask(String base, Map<String, String> variables) {
    * The kinds of difference that the {@code generate} goal can repair. The others need manual
    * cleanup, because that goal never removes the user's files.
    */
-  private static final Set<FileState> STATES_REPAIRED_BY_GENERATE =
+  static final Set<FileState> STATES_REPAIRED_BY_GENERATE =
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 
   public void run(CompileStep step) throws TaskFailureException {

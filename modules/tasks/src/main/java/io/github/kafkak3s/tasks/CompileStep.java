@@ -237,6 +237,11 @@ public record CompileStep(
 
   /** Returns the {@code generate} command that writes the output of this step. */
   String generateCommandLine() {
+    return commandLine("generate");
+  }
+
+  /** Returns the command that runs a goal on the files and the environment of this step. */
+  String commandLine(String goal) {
     Map<String, String> options = new LinkedHashMap<>();
     if (isFileConfigured) {
       options.put("kafka-k3s.file", fileName());
@@ -247,7 +252,7 @@ public record CompileStep(
     if (environment != null) {
       options.put("kafka-k3s.environment", environment);
     }
-    return module.goalCommand("generate", options);
+    return module.goalCommand(goal, options);
   }
 
   /**
@@ -286,7 +291,7 @@ public record CompileStep(
     return compilation;
   }
 
-  private Optional<Compilation> compile(CommittedBundles deployedBundles, Findings findings) {
+  Optional<Compilation> compile(CommittedBundles deployedBundles, Findings findings) {
     return KafkaCompiler.compile(paths().base(), file, Optional.of(deployedBundles), findings)
         .flatMap(all -> selectEnvironment(all, findings));
   }

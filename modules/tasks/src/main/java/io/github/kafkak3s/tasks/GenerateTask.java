@@ -63,7 +63,7 @@ public record GenerateTask(Set<String> accept, List<String> deleteRecords, boole
     }
   }
 
-  private void writeManifests(
+  void writeManifests(
       CompileStep step, Compilation initialCompilation, Set<String> accepted, PlanStep plan)
       throws TaskFailureException {
     Findings transitions = new Findings();
