@@ -264,12 +264,12 @@ public final class LintRun {
   }
 
   /**
-   * Returns the name of a finding's KafkaTopic. An overlay that renames it creates another topic.
+   * Returns the topic name for an error or a warning about a KafkaTopic. An overlay that renames it creates another topic.
    */
   private static String topicNameOf(ObjectFinding found) {
     return found
         .object()
-        .filter(StrimziCluster::isTopic)
+        .filter(object -> StrimziCluster.isTopic(object) && found.finding().severity() != Severity.INFO)
         .map(topic -> new StrimziTopic(topic).name())
         .orElse("");
   }

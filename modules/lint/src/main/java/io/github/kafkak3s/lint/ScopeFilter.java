@@ -49,7 +49,8 @@ final class ScopeFilter {
       case KAFKA, PRESUMED -> true;
       case ZOOKEEPER ->
         finding.severity() != Severity.INFO && FATAL_IMPACTS.contains(finding.impact());
-      case CLIENT -> false;
+      // The only finding about an unlisted object is that it is not applied.
+case CLIENT -> found.object().filter(bundle.set().kustomizeOutcome().unlistedObjects()::contains).isPresent();
       case NONE -> isBrokenLinkToKafka(found);
     };
   }

@@ -218,6 +218,26 @@ class ScopeTest {
   }
 
   @Test
+  void reportsUnlistedFileOnlyIfItConcernsKafka() throws IOException {
+    String[] documents = broker().split("---\n", -1);
+    tree.write("events/kustomization.yaml", "resources: [pods.yaml]");
+    tree.write("events/pods.yaml", documents[0]);
+    tree.write("events/service.yaml", documents[1]);
+    tree.write("events/mail.yaml", pod("mail", ""));
+
+    assertEquals("KK9005 WARNING events/service.yaml", tree.findings("KK9005"));
+  }
+
+  @Test
+  void checksRouteBesideAnImportedService() throws IOException {
+    String[] documents = broker().split("---\n", -1);
+    tree.write("events/pods.yaml", documents[0]);
+    tree.write("network/all.yaml", documents[1], "{apiVersion: traefik.io/v1alpha1, kind: IngressRouteTCP, metadata: {name: a}, spec: {routes: [{match: 'HostSNI(`*`)', services: [{name: events, port: 9099}]}]}}");
+
+    assertEquals("KK5017 ERROR network/all.yaml", tree.findings("KK5017"));
+  }
+
+  @Test
   void countsObjectsThatAreLeftOut() throws IOException {
     tree.write("gate/all.yaml", INVALID_SERVICE, pod("gate", ""), pod("kafka-ui", ""));
 

@@ -4,9 +4,11 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.SecretSource;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -29,14 +31,20 @@ record Link(K8sObject source, String kind, String namespace, String name) {
   /** Returns the references of any object, including a custom resource with an unknown schema. */
   static List<Link> findAllIn(K8sObject object) {
     List<Link> links = new ArrayList<>();
-    if (object.asWorkload().isPresent()) {
-      for (ObjectReference each : ObjectReference.findAllIn(object.asWorkload().get())) {
+    Optional<Workload> pods = podsOf(object);
+ if (pods.isPresent()) {
+      for (ObjectReference each : ObjectReference.findAllIn(pods.get())) {
         links.add(new Link(object, each.kind(), object.namespace(), each.name()));
       }
     } else if (!object.hasKind("CustomResourceDefinition")) {
       collect(object, "", object.node(), links);
     }
     return links;
+  }
+
+  /** Returns the pods of a workload, or of a custom resource with a pod template. */
+  static Optional<Workload> podsOf(K8sObject object) {
+    return object.asWorkload().or(() -> Workload.ofUnsupportedKind(object).filter(each -> !each.containers().isEmpty()));
   }
 
   private static void collect(K8sObject source, String field, YamlNode node, List<Link> links) {

@@ -8,6 +8,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.KafkaMentions;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.manifests.objects.PodAttachment;
+import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,16 +35,17 @@ final class ObjectGraph {
   private final List<Link> unresolved = new ArrayList<>();
 
   ObjectGraph(ManifestModel bundle) {
-    List<K8sObject> objects = bundle.set().objects();
+    List<K8sObject> objects = bundle.set().objectsIncludingUnlisted();
+ List<Workload> workloads = objects.stream().flatMap(each -> Link.podsOf(each).stream()).toList();
     addReferences(objects);
     for (PodAttachment attachment : PodAttachment.findAllIn(objects)) {
-      bundle.workloads().stream()
+      workloads.stream()
           .filter(attachment.appliesTo())
           .forEach(workload -> addEdge(workload.object(), attachment.object()));
     }
     addVolumeBindings(bundle.set());
     WorkloadClassifier classifier = new WorkloadClassifier(bundle);
-    bundle.workloads().forEach(each -> spread(each.object(), classifier.relationOf(each)));
+    workloads.forEach(each -> spread(each.object(), classifier.relationOf(each)));
     objects.stream()
         .filter(ObjectGraph::isKafkaResource)
         .forEach(each -> spread(each, Relation.KAFKA));
@@ -81,10 +83,10 @@ final class ObjectGraph {
 
   private void addReference(K8sObject source, K8sObject target) {
     referenced.add(target);
-    boolean runsPods = source.asWorkload().isPresent() || isKafkaResource(source);
-    if (!runsPods && (target.asWorkload().isPresent() || SERVED_KINDS.contains(target.kind()))) {
+    boolean runsPods = Link.podsOf(source).isPresent() || isKafkaResource(source);
+    if (!runsPods && (Link.podsOf(target).isPresent() || SERVED_KINDS.contains(target.kind()))) {
       addEdge(target, source);
-    } else if (target.asWorkload().isEmpty() && !isSharedInfrastructure(source)) {
+    } else if (Link.podsOf(target).isEmpty() && !isSharedInfrastructure(source)) {
       addEdge(source, target);
     }
   }
