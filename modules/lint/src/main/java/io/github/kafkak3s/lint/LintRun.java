@@ -264,12 +264,14 @@ public final class LintRun {
   }
 
   /**
-   * Returns the topic name for an error or a warning about a KafkaTopic. An overlay that renames it creates another topic.
+   * Returns the topic name for an error or a warning about a KafkaTopic. An overlay that renames it
+   * creates another topic.
    */
   private static String topicNameOf(ObjectFinding found) {
     return found
         .object()
-        .filter(object -> StrimziCluster.isTopic(object) && found.finding().severity() != Severity.INFO)
+        .filter(
+            object -> StrimziCluster.isTopic(object) && found.finding().severity() != Severity.INFO)
         .map(topic -> new StrimziTopic(topic).name())
         .orElse("");
   }

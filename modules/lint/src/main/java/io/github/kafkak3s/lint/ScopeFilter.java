@@ -50,7 +50,11 @@ final class ScopeFilter {
       case ZOOKEEPER ->
         finding.severity() != Severity.INFO && FATAL_IMPACTS.contains(finding.impact());
       // The only finding about an unlisted object is that it is not applied.
-case CLIENT -> found.object().filter(bundle.set().kustomizeOutcome().unlistedObjects()::contains).isPresent();
+      case CLIENT ->
+        found
+            .object()
+            .filter(bundle.set().kustomizeOutcome().unlistedObjects()::contains)
+            .isPresent();
       case NONE -> isBrokenLinkToKafka(found);
     };
   }

@@ -232,7 +232,10 @@ class ScopeTest {
   void checksRouteBesideAnImportedService() throws IOException {
     String[] documents = broker().split("---\n", -1);
     tree.write("events/pods.yaml", documents[0]);
-    tree.write("network/all.yaml", documents[1], "{apiVersion: traefik.io/v1alpha1, kind: IngressRouteTCP, metadata: {name: a}, spec: {routes: [{match: 'HostSNI(`*`)', services: [{name: events, port: 9099}]}]}}");
+    tree.write(
+        "network/all.yaml",
+        documents[1],
+        "{apiVersion: traefik.io/v1alpha1, kind: IngressRouteTCP, metadata: {name: a}, spec: {routes: [{match: 'HostSNI(`*`)', services: [{name: events, port: 9099}]}]}}");
 
     assertEquals("KK5017 ERROR network/all.yaml", tree.findings("KK5017"));
   }

@@ -32,7 +32,7 @@ record Link(K8sObject source, String kind, String namespace, String name) {
   static List<Link> findAllIn(K8sObject object) {
     List<Link> links = new ArrayList<>();
     Optional<Workload> pods = podsOf(object);
- if (pods.isPresent()) {
+    if (pods.isPresent()) {
       for (ObjectReference each : ObjectReference.findAllIn(pods.get())) {
         links.add(new Link(object, each.kind(), object.namespace(), each.name()));
       }
@@ -44,7 +44,10 @@ record Link(K8sObject source, String kind, String namespace, String name) {
 
   /** Returns the pods of a workload, or of a custom resource with a pod template. */
   static Optional<Workload> podsOf(K8sObject object) {
-    return object.asWorkload().or(() -> Workload.ofUnsupportedKind(object).filter(each -> !each.containers().isEmpty()));
+    return object
+        .asWorkload()
+        .or(() ->
+            Workload.ofUnsupportedKind(object).filter(each -> !each.containers().isEmpty()));
   }
 
   private static void collect(K8sObject source, String field, YamlNode node, List<Link> links) {

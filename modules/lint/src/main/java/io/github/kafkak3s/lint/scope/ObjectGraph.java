@@ -36,7 +36,8 @@ final class ObjectGraph {
 
   ObjectGraph(ManifestModel bundle) {
     List<K8sObject> objects = bundle.set().objectsIncludingUnlisted();
- List<Workload> workloads = objects.stream().flatMap(each -> Link.podsOf(each).stream()).toList();
+    List<Workload> workloads =
+        objects.stream().flatMap(each -> Link.podsOf(each).stream()).toList();
     addReferences(objects);
     for (PodAttachment attachment : PodAttachment.findAllIn(objects)) {
       workloads.stream()

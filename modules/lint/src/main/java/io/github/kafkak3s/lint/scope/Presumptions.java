@@ -39,7 +39,7 @@ final class Presumptions {
   /** Judges an object that serves no known program. */
   boolean isMeantForKafka(K8sObject object) {
     boolean isUnlisted = bundle.set().kustomizeOutcome().unlistedObjects().contains(object);
- if (namesKafka(object) || isUnlisted && isBesideKafkaPods(object)) {
+    if (namesKafka(object) || isUnlisted && isBesideKafkaPods(object)) {
       return true;
     }
     return switch (object.kind()) {
@@ -89,7 +89,8 @@ final class Presumptions {
             Link.namesOf(object.beforeKustomize()).stream(),
             object.beforeKustomize().labels().values().stream(),
             selectors,
-            node.itemsAt("spec", "triggers").stream().map(trigger -> trigger.textAt("type")), node.scalarsAt("spec", "chart").stream().map(YamlScalar::text),
+            node.itemsAt("spec", "triggers").stream().map(trigger -> trigger.textAt("type")),
+            node.scalarsAt("spec", "chart").stream().map(YamlScalar::text),
             ConfigKey.of(object).keySet().stream(),
             Link.findAllIn(object).stream().map(Link::name))
         .flatMap(texts -> texts);

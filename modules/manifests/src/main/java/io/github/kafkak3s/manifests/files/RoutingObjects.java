@@ -7,7 +7,8 @@ import java.util.Set;
 /** Finds the objects that expose a Service through Traefik or a Gateway. */
 final class RoutingObjects {
   private static final Set<String> ROUTE_KINDS = Set.of("IngressRouteTCP", "TCPRoute", "TLSRoute");
-  private static final Set<String> SUPPORTING_KINDS = Set.of("Gateway", "ReferenceGrant", "BackendTLSPolicy", "HelmChartConfig");
+  private static final Set<String> SUPPORTING_KINDS =
+      Set.of("Gateway", "ReferenceGrant", "BackendTLSPolicy", "HelmChartConfig");
 
   private RoutingObjects() {}
 
@@ -16,10 +17,14 @@ final class RoutingObjects {
     if (candidates.stream().noneMatch(each -> isRouteTo(service, each))) {
       return List.of();
     }
-    return candidates.stream().filter(each -> isRouteTo(service, each) || SUPPORTING_KINDS.contains(each.kind())).toList();
+    return candidates.stream()
+        .filter(each -> isRouteTo(service, each) || SUPPORTING_KINDS.contains(each.kind()))
+        .toList();
   }
 
   private static boolean isRouteTo(K8sObject service, K8sObject object) {
-    return ROUTE_KINDS.contains(object.kind()) && object.node().scalarsAt("spec").stream().anyMatch(text -> text.text().equals(service.name()));
+    return ROUTE_KINDS.contains(object.kind())
+        && object.node().scalarsAt("spec").stream()
+            .anyMatch(text -> text.text().equals(service.name()));
   }
 }

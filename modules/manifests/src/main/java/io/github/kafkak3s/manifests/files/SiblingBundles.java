@@ -60,9 +60,7 @@ public final class SiblingBundles {
   /** The maximum number of bundles to search for the pods that use one object. */
   private static final int MAX_IMPORTERS_SEARCHED = 20;
 
-  
-
-private final List<ManifestSource> all = new ArrayList<>();
+  private final List<ManifestSource> all = new ArrayList<>();
   private final Set<String> directories = new HashSet<>();
   private final Map<String, ManifestSource> withPods = new HashMap<>();
 
@@ -254,15 +252,19 @@ private final List<ManifestSource> all = new ArrayList<>();
             object -> set.find(object.kind(), object.namespace(), object.name()).isEmpty())
         .limit(Math.min(100, MAX_IMPORTED / Math.max(1, withPods.size()) + 1))
         .forEach(object -> found.putIfAbsent(object.id(), object));
-    findRoutesToImportedServices(set, found.values()).forEach(route -> found.putIfAbsent(route.id(), route));
+    findRoutesToImportedServices(set, found.values())
+        .forEach(route -> found.putIfAbsent(route.id(), route));
     return found.values();
   }
 
   /** Returns the routing objects that are defined beside an imported Service. */
-  private List<K8sObject> findRoutesToImportedServices(ManifestSet set, Collection<K8sObject> imported) {
+  private List<K8sObject> findRoutesToImportedServices(
+      ManifestSet set, Collection<K8sObject> imported) {
     return imported.stream()
         .filter(object -> object.hasKind("Service"))
-        .flatMap(service -> RoutingObjects.of(service, read.getOrDefault(FileNames.parentDirectory(service.file()), List.of())).stream())
+        .flatMap(service -> RoutingObjects.of(
+            service, read.getOrDefault(FileNames.parentDirectory(service.file()), List.of()))
+            .stream())
         .filter(route -> set.find(route.kind(), route.namespace(), route.name()).isEmpty())
         .toList();
   }

@@ -40,7 +40,8 @@ public final class MissingRole implements ClusterRule {
         && reporter.hasAllObjectsOfKind("KafkaNodePool")
         && resources.usesNodePools()
         && !resources.usesZooKeeper()
-        && cluster.count(Role.BROKER) > 0 && cluster.count(Role.CONTROLLER) == 0) {
+        && cluster.count(Role.BROKER) > 0
+        && cluster.count(Role.CONTROLLER) == 0) {
       reporter
           .at(
               cluster.kafka().location(),
