@@ -53,26 +53,27 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
     if (action == Action.CHANGE && keptHours(after) < keptHours(before)) {
       deletions.add(Detail.of("prune", "deletes the older backups"));
     }
-    if (hasNewValue(Subject.BACKUPS, "startOver")) {
+    String startOver = settingsFile(Subject.BACKUPS, after).get("startOver");
+    if (startOver != null
+        && !startOver.equals(settingsFile(Subject.BACKUPS, before).get("startOver"))) {
       deletions.add(Detail.of("prune", "abandons the backups up to that time, so they expire"));
     }
     return deletions;
   }
 
   private List<Detail> deletionsOfRestore(Action action) {
-    Detail resumes =
-        Detail.of("retention", "suspended retention resumes, and deletes expired records");
-    if (action == Action.DELETE) {
-      return List.of(resumes, Detail.of("prune", "pruning resumes"));
-    }
-    return action == Action.CHANGE && hasNewValue(Subject.RESTORE, "restore/id")
-        ? List.of(resumes)
-        : List.of();
-  }
 
-  private boolean hasNewValue(Subject subject, String key) {
-    String value = settingsFile(subject, after).get(key);
-    return value != null && !value.equals(settingsFile(subject, before).get(key));
+    if (action == Action.DELETE) {
+      return List.of(
+          Detail.of("retention", "suspended retention resumes, and deletes expired records"),
+          Detail.of("prune", "pruning resumes"));
+    }
+    Map<String, String> settings = settingsFile(Subject.RESTORE, after);
+    boolean allowsExpiry = settings.containsKey("restore/allow/expiredRecords")
+        || Boolean.parseBoolean(settings.get("restore/allowPartial"));
+    return allowsExpiry
+        ? List.of(Detail.of("retention", "retention is not suspended, and deletes expired records"))
+        : List.of();
   }
 
   /** The settings of earlier releases do not name the share, so only its mount path is compared. */

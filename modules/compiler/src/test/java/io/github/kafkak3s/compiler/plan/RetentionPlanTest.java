@@ -63,6 +63,17 @@ class RetentionPlanTest {
     assertTrue(deletions(base, base.next(pool.formatted("20d"))).contains("30 days -> 20 days"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, true", "[expiredRecords], true", "false, false"})
+  void listsRestoreThatEndsSuspension(String allowPartial, boolean deletes) {
+    String backup = "backup: {repository: 'pvc:backups/kafka'}";
+    String restore = "restore: {before: 2026-01-0%sT00:00:00Z, allowPartial: %s}";
+    GeneratedCommit base = first(backup, restore.formatted(1, false));
+    assertEquals(
+        deletes,
+        !deletions(base, base.next(backup, restore.formatted(2, allowPartial))).isEmpty());
+  }
+
   @Test
   void listsAbandonedBackups() {
     String backup = "backup: {repository: 'pvc:backups/kafka'%s}";
