@@ -59,8 +59,9 @@ record RetentionChange(
     String pool = "the node pool of " + broker.podName();
     String config = isClusterWide ? "spec.config" : "the config of " + pool;
     Map<String, String> implicit = findImplicitLowerValues(broker, was, now);
-    String confirm =
-        implicit.isEmpty() ? "" : ". To delete them, set " + RetentionTexts.quoteSettings(implicit);
+    String confirm = implicit.isEmpty()
+        ? ""
+        : ". To confirm the deletion, set " + RetentionTexts.quoteSettings(implicit);
     breaking.reportChange(
         implicit.isEmpty() ? RETENTION_LOWERED : RETENTION_SETTING_REMOVED,
         location,

@@ -55,8 +55,8 @@ final class RetentionTexts {
     unlimited.put(TopicRetention.CLEANUP_POLICY, "delete");
     unlimited.put(RetentionLimit.TIME.property(), "-1");
     unlimited.put(RetentionLimit.SIZE.property(), "-1");
-    return "choose the cleanup policy that the application needs, because both delete records. If you go back to the old policy, %s. To keep all records and let the disk usage grow, set %s"
-        .formatted(describeLosses(otherLosses), format.apply(unlimited));
+    return "choose with care, because both cleanup policies delete records. To undo the change, set %s. Then %s. To keep all records and let the disk usage grow, set %s"
+        .formatted(format.apply(former), describeLosses(otherLosses), format.apply(unlimited));
   }
 
   /** Returns settings as quoted lines of kafka.yaml. */

@@ -142,7 +142,7 @@ final class TopicRetentionTransitions {
     }
     Map<String, String> inherited = new TreeMap<>(newDefaults.values());
     inherited.keySet().retainAll(removed.keySet());
-    String help = "%s. To delete them, set %s".formatted(keep, quoteSettings(inherited));
+    String help = "%s. To confirm the deletion, set %s".formatted(keep, quoteSettings(inherited));
     return Optional.of(new Problem(
         RETENTION_SETTING_REMOVED,
         "%s, because this change removes %s. %s"

@@ -40,7 +40,7 @@ class CommitSequenceTest {
         List.of(ids),
         findings.stream().map(finding -> finding.rule().id()).sorted().toList(),
         findings::toString);
-    return findings.toString();
+    return findings + " " + findings.stream().map(Finding::help).toList();
   }
 
   @Test
@@ -108,9 +108,9 @@ class CommitSequenceTest {
     GeneratedCommit before = first(ledger("cleanup.policy: " + was));
     GeneratedCommit after = before.next(ledger("cleanup.policy: " + now));
     String help = after.checkAgainst(before).get(0).help();
-    assertTrue(help.contains("both delete records"), help);
+    assertTrue(help.contains("both cleanup policies delete records"), help);
     GeneratedCommit advised = after.next(ledger(Pattern.compile("\"(.*?)\"")
-        .matcher(help)
+        .matcher(help.substring(help.indexOf("To keep all records")))
         .results()
         .map(setting -> setting.group(1))
         .collect(Collectors.joining(", "))));
