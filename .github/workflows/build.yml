@@ -45,7 +45,7 @@ jobs:
           - ScalingE2E,BackupE2E
           - DisasterRecoveryE2E
           - LostClusterE2E
-          - StuckJobsE2E
+          - StuckJobsE2E,UpgradeGoalE2E
           - CaRotationE2E
           - EverydayChangesE2E
           - RestarterE2E

@@ -20,6 +20,7 @@
           <goal>start</goal>
           <goal>status</goal>
           <goal>stop</goal>
+          <goal>upgrade</goal>
         </goals>
       </pluginExecutionFilter>
       <action>

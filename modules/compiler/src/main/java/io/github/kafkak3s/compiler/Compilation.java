@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -16,6 +17,7 @@ import java.util.Map;
  *     environments
  * @param files the cluster definition of each bundle, by bundle directory
  * @param sourceMaps the source map of each bundle, by bundle directory
+ * @param clusters the resolved cluster of each bundle, by bundle directory
  * @param allClusters the cluster definitions of all environments, including those without a bundle
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
@@ -31,6 +33,7 @@ public record Compilation(
     List<Bundle> bundles,
     Map<String, KafkaFile> files,
     Map<String, SourceMap> sourceMaps,
+    Map<String, Cluster> clusters,
     List<KafkaFile> allClusters,
     List<String> environments,
     String images,
@@ -41,6 +44,7 @@ public record Compilation(
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     sourceMaps = Map.copyOf(sourceMaps);
+    clusters = Collections.unmodifiableMap(new LinkedHashMap<>(clusters));
     allClusters = List.copyOf(allClusters);
     environments = List.copyOf(environments);
     extraManifestSources = Map.copyOf(extraManifestSources);
@@ -65,6 +69,7 @@ public record Compilation(
             .toList(),
         Map.of(environment, files.get(environment)),
         Map.of(environment, sourceMaps.get(environment)),
+        Map.of(environment, clusters.get(environment)),
         allClusters,
         environments,
         images,

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.render.ImageList;
 import io.github.kafkak3s.compiler.spec.ImageSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
@@ -30,6 +31,7 @@ final class CompilationBuilder {
   private final List<Bundle> bundles = new ArrayList<>();
   private final Map<String, KafkaFile> sources = new LinkedHashMap<>();
   private final Map<String, SourceMap> sourceMaps = new HashMap<>();
+  private final Map<String, Cluster> resolved = new LinkedHashMap<>();
   private final SortedSet<String> images = new TreeSet<>();
   private final Map<String, String> copies = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -83,6 +85,7 @@ final class CompilationBuilder {
     bundles.add(bundle);
     sources.put(file.directory(), file);
     sourceMaps.put(file.directory(), new SourceMap(file, rendering.objects()));
+    resolved.put(file.directory(), rendering.cluster().get());
     namespaces.addBundle(file, bundle);
   }
 
@@ -102,6 +105,7 @@ final class CompilationBuilder {
         bundles,
         sources,
         sourceMaps,
+        resolved,
         clusters,
         advice.environments(),
         String.join("\n", images) + "\n",

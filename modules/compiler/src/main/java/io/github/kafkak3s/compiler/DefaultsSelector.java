@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.ProgramVersion;
+import io.github.kafkak3s.compiler.cluster.UpgradeScope;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -25,11 +26,13 @@ import java.util.Set;
  * <p>A new cluster gets the newest defaults. A cluster with a committed bundle keeps its defaults,
  * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner with the
  * backup, the restarter and the admission policy are each upgraded only when a change to kafka.yaml
- * affects them anyway. To detect such a change, the cluster is first rendered with its existing
- * defaults, and then rendered again with the newer defaults if needed.
+ * affects them anyway, or when an {@link UpgradeScope} includes them. To detect such a change, the
+ * cluster is first rendered with its existing defaults, and then rendered again with the newer
+ * defaults if needed.
  */
 final class DefaultsSelector {
   private final Optional<CommittedBundles> bundles;
+  private final UpgradeScope scope;
   private final Set<String> directories = new HashSet<>();
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
@@ -40,6 +43,7 @@ final class DefaultsSelector {
    */
   DefaultsSelector(Optional<CommittedBundles> bundles, List<KafkaFile> clusters) {
     this.bundles = bundles;
+    this.scope = bundles.map(CommittedBundles::upgradeScope).orElse(UpgradeScope.NONE);
     for (KafkaFile cluster : clusters) {
       directories.add(cluster.directory());
     }
@@ -85,7 +89,7 @@ final class DefaultsSelector {
     // Upgrade one defaults version at a time, because a user's patch may only apply to the output
     // of an older version.
     while (defaults(now).level() != DowngradeChain.newestLevelReachableFrom(level)
-        && committed.allPodsRestartWith(now.texts())) {
+        && (scope == UpgradeScope.PROGRAMS_AND_PODS || committed.allPodsRestartWith(now.texts()))) {
       Optional<RenderedCluster> next = tryRenderWith(
           defaults(now).withNextLevel(),
           "the newer pod defaults of this plugin version",
@@ -96,7 +100,28 @@ final class DefaultsSelector {
       }
       now = next.get();
     }
-    Cluster cluster = now.cluster().orElseThrow();
+    now = upgradePrograms(now, level, committed);
+    if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
+      String reason = scope == UpgradeScope.PROGRAMS_AND_PODS
+          ? "the Kafka pods get the plugin's newer defaults. "
+          : "this change restarts every pod anyway, so the plugin's newer defaults are applied as well. ";
+      now.notes().add(reason + level.describeChangesUpTo(defaults(now).level()));
+    }
+    return now;
+  }
+
+  /** Upgrades the parts that restart no Kafka pod. */
+  private RenderedCluster upgradePrograms(
+      RenderedCluster kept, Defaults.Level committedLevel, CommittedStatefulSets committed) {
+    if (scope != UpgradeScope.NONE) {
+      Defaults current = defaults(kept)
+          .withCurrentProvisioner()
+          .withCurrentRestarter()
+          .withAdmissionPolicy(AdmissionPolicyVersion.CURRENT);
+      return tryRenderWith(current, "the current programs and admission policy", kept, committed)
+          .orElse(kept);
+    }
+    RenderedCluster now = kept;
     if (changesReleasedProvisionerOrBackup(now, committed)) {
       now = tryRenderWith(
               defaults(now).withCurrentProvisioner(),
@@ -105,7 +130,8 @@ final class DefaultsSelector {
               committed)
           .orElse(now);
     }
-    if (cluster.hasAdmissionPolicy() && upgradesAdmissionPolicy(now, level, committed)) {
+    if (now.cluster().orElseThrow().hasAdmissionPolicy()
+        && upgradesAdmissionPolicy(now, committedLevel, committed)) {
       now = tryRenderWith(
               defaults(now).withAdmissionPolicy(AdmissionPolicyVersion.CURRENT),
               "the newer version of the admission policy",
@@ -121,18 +147,6 @@ final class DefaultsSelector {
               now,
               committed)
           .orElse(now);
-    }
-    if (now.cluster().orElseThrow().restarterDeletesStuckJobs()
-        && !kept.cluster().orElseThrow().restarterDeletesStuckJobs()) {
-      now.notes()
-          .add(
-              "the restarter now also deletes backup Jobs that cannot start. For this, its Role allows listing and deleting the Jobs in the namespace");
-    }
-    if (defaults(now).level() != level && committed.allPodsRestartWith(now.texts())) {
-      now.notes()
-          .add(
-              "this change restarts every pod anyway, so the plugin's newer defaults are applied as well. "
-                  + level.describeChangesUpTo(defaults(now).level()));
     }
     return now;
   }

@@ -521,7 +521,7 @@ class ReleasedBundlesTest {
   }
 
   @Test
-  void releasedRestarterIsReplacedWithTheBackupJobsAndNotesItsPermissions() throws IOException {
+  void releasedRestarterIsReplacedWithTheBackupJobs() throws IOException {
     SortedMap<String, String> before = writeReleasedProject(
         new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
 
@@ -534,7 +534,6 @@ class ReleasedBundlesTest {
         List.of(BundledProgram.PROVISION, BundledProgram.BACKUP, BundledProgram.RESTARTER)) {
       assertTrue(after.toString().contains(program.jar().sha256()), program::toString);
     }
-    assertTrue(after.get("notes.txt").contains("its Role allows listing and deleting the Jobs"));
   }
 
   @Test

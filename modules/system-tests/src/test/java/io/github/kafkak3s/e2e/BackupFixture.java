@@ -117,14 +117,7 @@ final class BackupFixture {
 
   /** Deploys a cluster with the given value of {@code backup.whenLost}. */
   void deploy(String fields, String whenLost) {
-    String script =
-        CaseFiles.repositoryRoot().resolve("tools/testing/backup-images").toString();
-    Command.Result images = project().start(List.of(script)).awaitExit();
-    assumeTrue(images.status() != IMAGES_UNAVAILABLE_EXIT_CODE, images::toString);
-    images.outputOrFail();
-    TestNamespace storage = testCluster.createNamespace("s3");
-    project().write("s3.yaml", S3_SERVER);
-    storage.kubectl("create", "-f", "s3.yaml");
+    TestNamespace storage = startStorage();
     project().write("kafka.yaml", """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
@@ -150,10 +143,33 @@ final class BackupFixture {
         """.formatted(
         namespace().name(), fields.indent(2), TestCluster.KAFKA_VERSION, storage.name(), whenLost));
     project().mvn("secrets");
-    project().write(STORAGE_FILE, STORAGE_SECRET.formatted(namespace().name()));
+
     testCluster.deploy();
     createSecrets();
     awaitProvisioner();
+  }
+
+  /** Starts the S3 server, and deploys the committed manifests of a released test case. */
+  void deployReleasedCase(String name) throws IOException {
+    startStorage();
+    project().copyReleasedCase(name);
+    project().mvn("secrets", "-Dkafka-k3s.newBackupPassword");
+    testCluster.applyManifests();
+    createSecrets();
+    awaitProvisioner();
+  }
+
+  private TestNamespace startStorage() {
+    String script =
+        CaseFiles.repositoryRoot().resolve("tools/testing/backup-images").toString();
+    Command.Result images = project().start(List.of(script)).awaitExit();
+    assumeTrue(images.status() != IMAGES_UNAVAILABLE_EXIT_CODE, images::toString);
+    images.outputOrFail();
+    TestNamespace storage = testCluster.createNamespace("s3");
+    project().write("s3.yaml", S3_SERVER);
+    storage.kubectl("create", "-f", "s3.yaml");
+    project().write(STORAGE_FILE, STORAGE_SECRET.formatted(namespace().name()));
+    return storage;
   }
 
   /** Creates all Secrets from their local files. */

@@ -56,6 +56,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation) {
       log.info("Some of the files are new. Add them to Git before you commit: git add "
           + BuildModule.quoteIfNeeded(step.outputDisplayPath()));
     }
+    new UpgradeNotices(step).print(compilation);
   }
 
   /** Returns a bundle's directory as printed on the console. */

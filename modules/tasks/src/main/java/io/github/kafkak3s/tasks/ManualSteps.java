@@ -4,12 +4,14 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Plan;
+import io.github.kafkak3s.compiler.plan.ProgramChanges;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.ManualStep;
+import io.github.kafkak3s.compiler.upgrade.UpgradeSteps;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Role;
 import java.io.File;
@@ -47,6 +49,7 @@ record ManualSteps(CompileStep step, Compilation compilation, BundleChanges chan
       }
       steps.add(toPlanStep(each));
     }
+    steps.addAll(upgradeSteps(directory, planned));
     String deleteCommand = changes.deleteCommands().get(directory);
     if (deleteCommand != null) {
       steps.add(new Plan.Step(PRUNE, Optional.of(deleteCommand), Severity.INFO));
@@ -55,6 +58,15 @@ record ManualSteps(CompileStep step, Compilation compilation, BundleChanges chan
       steps.addAll(protectionSteps(directory));
     }
     return steps;
+  }
+
+  private List<Plan.Step> upgradeSteps(String directory, List<Change> planned) {
+    UpgradeSteps upgrade = new UpgradeSteps(compilation.clusters().get(directory));
+    return ProgramChanges.upgradesIn(planned).entrySet().stream()
+        .flatMap(former -> upgrade.from(former.getKey(), former.getValue()).stream())
+        .map(text ->
+            new Plan.Step(step.module().qualifyCommands(text), Optional.empty(), Severity.INFO))
+        .toList();
   }
 
   private Plan.Step toPlanStep(ManualStep manual) {

@@ -12,9 +12,14 @@ public enum AdmissionPolicyVersion {
 
   /** Returns the version of a committed policy, given the text of its manifest. */
   public static AdmissionPolicyVersion ofManifest(String text) {
-    if (!text.contains("\n  finalizers:\n")) {
+    return of(text.contains("\n  finalizers:\n"), text);
+  }
+
+  /** Returns the version of a policy, given any text that contains its CEL expressions. */
+  public static AdmissionPolicyVersion of(boolean hasFinalizers, String expressions) {
+    if (!hasFinalizers) {
       return FIRST;
     }
-    return text.contains("kafka-k3s/draining") ? CURRENT : SECOND;
+    return expressions.contains("kafka-k3s/draining") ? CURRENT : SECOND;
   }
 }

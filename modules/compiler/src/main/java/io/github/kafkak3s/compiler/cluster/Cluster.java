@@ -143,10 +143,9 @@ public record Cluster(
    */
   public boolean needsProvisioner() {
     return !topics.isEmpty()
-        || security.isPresent() && !security.get().users().isEmpty()
+        || managesUsers()
         || isScaledUp()
         || ReplicaMoves.of(this).needProvisioner()
-        || revokesUndeclaredUsers()
         || needsProvisionerAfterRestore();
   }
 
@@ -160,6 +159,12 @@ public record Cluster(
   /** Returns false if the bundle keeps a provisioner that applies each commit only once. */
   public boolean hasCurrentProvisioner() {
     return !defaults.provisioner().isBefore(ProgramVersion.FIRST_WATCHER);
+  }
+
+  /** Returns whether the provisioner creates or revokes any users. */
+  public boolean managesUsers() {
+    return revokesUndeclaredUsers()
+        || security.filter(each -> !each.users().isEmpty()).isPresent();
   }
 
   /** Returns whether clients authenticate, and kafka.yaml is the complete list of users. */

@@ -25,6 +25,15 @@ public enum ProgramVersion {
 
   CURRENT;
 
+  /** Returns the one-based number of this version, as plans show it. */
+  public String number() {
+    return Integer.toString(ordinal() + 1);
+  }
+
+  public static ProgramVersion ofNumber(String number) {
+    return values()[Integer.parseInt(number) - 1];
+  }
+
   public boolean isBefore(ProgramVersion other) {
     return compareTo(other) < 0;
   }

@@ -4,7 +4,6 @@ import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
-import io.github.kafkak3s.compiler.transition.TopicDifference;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -48,26 +46,8 @@ record ClusterChanges(IndexedBundle before, IndexedBundle after, Set<String> acc
     if (before.desiredState().isPaused() != after.desiredState().isPaused()) {
       changes.add(after.desiredState().isPaused() ? pause() : resume());
     }
-    retentionGuardChange().ifPresent(changes::add);
+    changes.addAll(new ProgramChanges(before, after).list());
     return changes;
-  }
-
-  /**
-   * Reports a switch between a provisioner that holds unrequested reductions and an older version.
-   */
-  private Optional<Change> retentionGuardChange() {
-    boolean isGuarded = TopicDifference.guardsRetention(after);
-    if (isGuarded == TopicDifference.guardsRetention(before)
-        || before.desiredState().lines(Kind.TOPIC).isEmpty()
-        || after.desiredState().lines(Kind.TOPIC).isEmpty()) {
-      return Optional.empty();
-    }
-    String effect = isGuarded
-        ? "is upgraded, and from now on lowers a topic's retention only on request"
-        : "returns to an older version, which applies every lower retention, including held ones";
-    Section section = isGuarded ? Section.CLUSTER : Section.DELETES_RECORDS;
-    return Optional.of(Change.unnamed(
-        section, Action.CHANGE, Subject.PROVISIONER, List.of(Detail.of("version", effect))));
   }
 
   private static Map<String, String> settingsOf(IndexedBundle bundle) {
@@ -90,7 +70,7 @@ record ClusterChanges(IndexedBundle before, IndexedBundle after, Set<String> acc
 
   private static Change pause() {
     Detail effect =
-        Detail.of("paused", "pauses, and only revokes the users that are declared absent");
+        Detail.of("paused", "pauses, except for revocations, new passwords and longer retention");
     return Change.unnamed(Section.CLUSTER, Action.CHANGE, Subject.PROVISIONER, List.of(effect));
   }
 

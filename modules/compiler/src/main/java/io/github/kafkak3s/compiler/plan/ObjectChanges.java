@@ -3,38 +3,92 @@ package io.github.kafkak3s.compiler.plan;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Lists the changes of Kubernetes objects that no other section of the plan describes. */
-record ObjectChanges(IndexedBundle before, IndexedBundle after) {
+record ObjectChanges(
+    IndexedBundle before, IndexedBundle after, List<ProgramReplacement> replacements) {
+  ObjectChanges(IndexedBundle before, IndexedBundle after) {
+    this(before, after, new ProgramChanges(before, after).replacements());
+  }
+
   List<Change> list() {
-    Map<String, K8sObject> oldObjects = before.objects();
-    Map<String, K8sObject> newObjects = after.objects();
+    Map<String, K8sObject> oldObjects = objectsOf(before);
+    Map<String, K8sObject> newObjects = objectsOf(after);
     List<Change> changes = new ArrayList<>();
     for (String id : Keys.union(oldObjects, newObjects)) {
-      K8sObject was = oldObjects.get(id);
-      K8sObject now = newObjects.get(id);
-      if (was == null) {
-        changes.add(change(Action.ADD, now, List.of()));
-      } else if (now == null) {
-        changes.add(change(Action.DELETE, was, List.of()));
-      } else {
-        List<Detail> details = FieldDifferences.between(was, now).stream()
-            .filter(detail -> !isDescribedElsewhere(now, detail))
-            .toList();
-        if (!details.isEmpty()) {
-          changes.add(change(Action.CHANGE, now, details));
-        }
-      }
+      changes.addAll(compare(
+          Optional.ofNullable(oldObjects.get(id)), Optional.ofNullable(newObjects.get(id))));
     }
     return changes;
+  }
+
+  /**
+   * Returns the objects by id. A new program also changes the hashes in names, so they are ignored.
+   */
+  private Map<String, K8sObject> objectsOf(IndexedBundle bundle) {
+    Map<String, K8sObject> objects = new HashMap<>();
+    bundle
+        .objects()
+        .forEach((id, object) -> objects.put(
+            replacementOf(object).isPresent() ? id.replaceFirst("-[0-9a-f]{10}$", "") : id,
+            object));
+    return objects;
+  }
+
+  private Optional<ProgramReplacement> replacementOf(K8sObject object) {
+    return replacements.stream().filter(each -> each.owns(object)).findFirst();
+  }
+
+  private List<Change> compare(Optional<K8sObject> was, Optional<K8sObject> now) {
+    K8sObject object = now.or(() -> was).orElseThrow();
+    Action action = Action.of(was.isPresent(), now.isPresent());
+    List<Detail> permissions = RbacChanges.between(was, now);
+    List<Change> changes = new ArrayList<>();
+    if (!permissions.isEmpty()) {
+      changes.add(change(Section.ACCESS, action, object, permissions));
+    }
+    if (action == Action.CHANGE) {
+      List<Detail> details = changedFields(was.orElseThrow(), object);
+      details.removeIf(
+          detail -> !permissions.isEmpty() && RbacChanges.FIELDS.contains(detail.property()));
+      if (!details.isEmpty()) {
+        changes.add(change(Section.OBJECTS, action, object, details));
+      }
+    } else if (permissions.isEmpty() && !isJarOfReplacedProgram(action, object)) {
+      changes.add(change(Section.OBJECTS, action, object, List.of()));
+    }
+    return changes;
+  }
+
+  private boolean isJarOfReplacedProgram(Action action, K8sObject object) {
+    return object.annotations().containsKey(JarConfigMapRenderer.JAR_SHA256_ANNOTATION)
+        && replacementOf(object)
+            .filter(each -> action == Action.DELETE || each.isNewJar(object))
+            .isPresent();
+  }
+
+  private List<Detail> changedFields(K8sObject was, K8sObject now) {
+    List<Detail> details = new ArrayList<>(FieldDifferences.between(was, now));
+    details.removeIf(detail -> isDescribedElsewhere(now, detail));
+    replacementOf(now)
+        .ifPresent(replacement ->
+            details.removeIf(detail -> replacement.explains(detail.property(), was, now)));
+    if (now.hasKind("PrometheusRule")) {
+      details.replaceAll(detail -> detail.property().startsWith("spec.groups")
+          ? detail.describedAs("changes its alerts")
+          : detail);
+    }
+    return AdmissionPolicyChanges.summarize(was, now, details);
   }
 
   private boolean isDescribedElsewhere(K8sObject object, Detail detail) {
@@ -71,7 +125,8 @@ record ObjectChanges(IndexedBundle before, IndexedBundle after) {
             .anyMatch(node -> node.container().image().text().equals(value.get()));
   }
 
-  private static Change change(Action action, K8sObject object, List<Detail> details) {
-    return Change.named(Section.OBJECTS, action, Subject.OBJECT, object.displayName(), details);
+  private static Change change(
+      Section section, Action action, K8sObject object, List<Detail> details) {
+    return Change.named(section, action, Subject.OBJECT, object.displayName(), details);
   }
 }

@@ -20,12 +20,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Renders the input files of {@code backup.jar}, which are read by the {@code Settings} class in
  * that jar.
  */
 record BackupSettingsRenderer(Cluster cluster, Backup backup) {
+  private static final Pattern DECLARED_TOPIC_LINE = Pattern.compile("(?m)^declared/([^/]+)/.*\n");
+
   /** Renders the settings of every command except {@code restore}. */
   ConfigMap renderBackupConfigMap() {
     BackupSpec spec = backup.spec();
@@ -136,7 +139,11 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
 
   private ConfigMap renderConfigMap(String name, Map<String, String> settings) {
     Map<String, String> files = new LinkedHashMap<>();
-    files.put("backup.properties", PropertiesText.serialize(settings));
+    String text = PropertiesText.serialize(settings);
+    if (backup.restoresAutomatically()) {
+      text = new NameSections(cluster).arrange(text, DECLARED_TOPIC_LINE, "");
+    }
+    files.put("backup.properties", text);
     files.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     return ConfigMapRenderer.createConfigMap(cluster, name, files);
   }

@@ -1,0 +1,149 @@
+package io.github.kafkak3s.mojo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.ArgumentMatchers.startsWith;
+import static org.mockito.Mockito.verify;
+
+import io.github.kafkak3s.CaseFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.maven.api.plugin.testing.Basedir;
+import org.apache.maven.api.plugin.testing.InjectMojo;
+import org.apache.maven.api.plugin.testing.MojoExtension;
+import org.apache.maven.api.plugin.testing.MojoTest;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.project.MavenProject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the {@code upgrade} goal, and the notices that lead to it, on released bundles. */
+@MojoTest
+@Basedir("src/test/resources/goals")
+class UpgradeMojoTest extends GitProjectCases {
+  private UpgradeMojo upgrade;
+
+  @BeforeEach
+  void configureUpgrade(@InjectMojo(goal = "upgrade", pom = "pom.xml") UpgradeMojo goal)
+      throws Exception {
+    upgrade = goal;
+    MojoExtension.setVariableValueToObject(upgrade, "project", new MavenProject());
+  }
+
+  @Test
+  void generateAndCheckWarnUntilTheBundleIsUpgraded() throws Exception {
+    Map<String, String> released = copyReleasedCase("upgrade");
+    String warning = "deploy/kafka: this plugin has a newer provisioner";
+    assertContains(run(check), warning, "access that was revoked by hand", ":upgrade");
+    run(generate);
+    verify(generate.getLog()).warn(startsWith(warning));
+    assertEquals(released, manifests());
+
+    String output = run(upgrade);
+
+    assertContains(
+        output,
+        "keeps manual lockouts",
+        "configmap/kafka-placement-program",
+        "provisioner.undeclaredUsers");
+    for (String irrelevant : List.of("-c mover", "Limitations", "PruneLast", "restarter: true")) {
+      assertFalse(output.contains(irrelevant), output);
+    }
+    assertFalse(run(check).contains("this plugin has"));
+    Map<String, String> upgraded = manifests();
+    assertContains(run(upgrade), "are up to date");
+    assertEquals(upgraded, manifests());
+  }
+
+  @Test
+  void dryRunPrintsTheStepsAndLimitationsOfAnOldBundle() throws Exception {
+    Map<String, String> released = copyReleasedCase("drill");
+    MojoExtension.setVariableValueToObject(upgrade, "dryRun", true);
+
+    assertContains(
+        run(upgrade), "declare the manual changes", "A renewed certificate needs", "replaced disk");
+    assertEquals(released, manifests());
+  }
+
+  @Test
+  void adoptsPodDefaultsOnlyOnRequest() throws Exception {
+    copyReleasedCase("end-to-end");
+    run(upgrade);
+    assertContains(run(check), "deploy/kafka: this plugin has newer pod defaults");
+
+    MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
+
+    assertContains(run(upgrade), "StatefulSet kafka", "node.jar has a ConfigMap of its own");
+    assertFalse(run(check).contains("this plugin has"));
+  }
+
+  @Test
+  void upgradesOnlyTheSelectedEnvironment() throws Exception {
+    Map<String, String> released = copyReleasedCase("upgrade");
+    Map<String, String> both = new TreeMap<>(released);
+    released.forEach((name, text) -> both.put(name.replace("kafka/", "other/"), text));
+    CaseFiles.replaceContents(directory.resolve("deploy"), both);
+    appendToKafkaYaml("environments: {kafka: {}, other: {}}\n");
+    MojoExtension.setVariableValueToObject(upgrade, "environment", "kafka");
+
+    commit();
+
+    run(upgrade);
+
+    assertContains(run(check), "deploy/other: this plugin has a newer");
+  }
+
+  @Test
+  void refusesToIncludeAPendingEdit() throws Exception {
+    Map<String, String> released = copyReleasedCase("upgrade");
+    appendToKafkaYaml("  restart: now\n");
+
+    assertContains(
+        assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
+        "would include other changes");
+    assertEquals(released, manifests());
+  }
+
+  @Test
+  void namesThePatchThatPreventsTheUpgrade() throws Exception {
+    Map<String, String> released = copyReleasedCase("upgrade");
+    appendToKafkaYaml("""
+          patches:
+            - target: {kind: Deployment, name: kafka-provision}
+              patch: [{op: test, path: /spec/template/spec/volumes/1/configMap/name, value: kafka-provision-program}]
+        """);
+
+    assertContains(
+        assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
+        "line 36 of kafka.yaml");
+    assertEquals(released, manifests());
+  }
+
+  private Map<String, String> copyReleasedCase(String name) throws Exception {
+    CaseFiles.replaceContents(
+        directory, CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)));
+    Map<String, String> released = manifests();
+    commitToMain();
+    return released;
+  }
+
+  private Map<String, String> manifests() throws IOException {
+    return CaseFiles.readFiles(directory.resolve("deploy"));
+  }
+
+  private void appendToKafkaYaml(String text) throws IOException {
+    Files.writeString(directory.resolve("kafka.yaml"), text, StandardOpenOption.APPEND);
+  }
+
+  private static void assertContains(String text, String... parts) {
+    for (String part : parts) {
+      assertTrue(text.contains(part), () -> part + " is not in:\n" + text);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.github.kafkak3s.compiler.upgrade;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults.Level;
+import io.github.kafkak3s.compiler.cluster.ExposureType;
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Selects the advice of the {@code upgrade} goal that applies to one cluster. */
+public final class UpgradeNotes {
+  private final Cluster cluster;
+  private final List<String> notes = new ArrayList<>();
+
+  private UpgradeNotes(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the safeguards that earlier releases lacked, and that only the user can set up. */
+  public static List<String> recommendations(Cluster cluster) {
+    UpgradeNotes selected = new UpgradeNotes(cluster);
+    selected.addUnsetFields();
+    if (!cluster.defaults().isAtLeast(Level.LIVE_READINESS) || !cluster.hasCurrentProvisioner()) {
+      selected.addProjectSetup();
+    }
+    return selected.notes;
+  }
+
+  /** Returns the limitations of a cluster's pod defaults. A note can have several lines. */
+  public static List<String> limitations(Cluster cluster) {
+    UpgradeNotes selected = new UpgradeNotes(cluster);
+    selected.addLimitations();
+    if (selected.lacks(Level.CERTIFICATE_RELOAD) && cluster.controllers().size() > 1) {
+      selected.addDiskReplacement();
+    }
+    return selected.notes;
+  }
+
+  private void addUnsetFields() {
+    KafkaSpec spec = cluster.spec();
+    addIf(
+        !spec.get(KafkaSpec.ADMISSION_POLICY).isExplicit(),
+        "Set validatingAdmissionPolicy: true. Otherwise, kubectl delete -k deletes all records.");
+    addIf(
+        cluster.managesUsers()
+            && !spec.value(KafkaSpec.PROVISIONER)
+                .get(ProvisionerSpec.UNDECLARED_USERS)
+                .isExplicit(),
+        "Declare or exempt the users that status lists as undeclared, and then set provisioner.undeclaredUsers: revoke (docs/security.md).");
+    addIf(
+        !spec.get(KafkaSpec.RESTARTER).isExplicit()
+            && (cluster.nodes().size() > 1 || cluster.backup().isPresent()),
+        "Set restarter: true, which restarts nothing (docs/rolling-updates.md#the-restarter).");
+    addIf(
+        cluster
+            .backup()
+            .filter(backup -> !backup.spec().get(BackupSpec.WHEN_LOST).isExplicit())
+            .isPresent(),
+        "Set backup.whenLost to choose whether a lost cluster restores itself (docs/backup.md#restore-a-lost-cluster).");
+    addIf(
+        cluster.detectsBootstrapAutomatically()
+            && !spec.value(KafkaSpec.REFORMAT).isEmpty(),
+        "Remove reformat. Controllers now detect when it is safe to format an empty disk.");
+  }
+
+  /** Adds advice about files and objects outside the bundle, which the plugin cannot inspect. */
+  private void addProjectSetup() {
+    notes.add("If your CI job does not publish the plan, update it from docs/ci.md.");
+    notes.add(
+        "Remove PruneLast=true from an Argo CD Application, and set deletionPolicy: Orphan on a Flux Kustomization (docs/gitops.md).");
+    cluster
+        .security()
+        .ifPresent(
+            security -> notes.add(
+                security.issuer().isPresent()
+                    ? "Fetch cert-manager's CA before you run the secrets goal (docs/cert-manager.md#passwords-tokens-or-no-authentication)."
+                    : "If the CA certificate is not committed with the manifests, run mvn kafka-k3s:secrets and commit the certificate."));
+    addIf(
+        cluster.listeners().stream()
+            .flatMap(listener -> listener.exposure().stream())
+            .anyMatch(exposure -> exposure.type() == ExposureType.TLS_ROUTE),
+        "Set asDefault on Traefik's entry points web and websecure (docs/external-access.md).");
+    addIf(
+        lacks(Level.PROGRAM_CONFIG_MAPS) && cluster.brokers().size() > 1,
+        "If a broker that you added earlier has no replicas, drain it in one commit, and cancel the drain in the next (docs/scaling.md#remove-brokers).");
+  }
+
+  private void addLimitations() {
+    boolean hasSeveralNodes = cluster.nodes().size() > 1;
+    boolean hasTls = cluster.security().isPresent();
+    addIf(
+        lacks(Level.LIVE_READINESS) && hasSeveralNodes, "A broker that falls behind stays ready.");
+    addIf(
+        lacks(Level.LIVE_READINESS)
+            && cluster.brokers().size() < cluster.nodes().size(),
+        "A dedicated controller is ready as soon as its port is open.");
+    addIf(
+        lacks(Level.LIVE_READINESS)
+            && !lacks(Level.IN_SYNC_READINESS)
+            && hasSeveralNodes
+            && !cluster.hasRestarter()
+            && !cluster.isScaledUp(),
+        "Pods restart only 10 s apart, so clients can wait for an outdated IP address.");
+    addIf(
+        lacks(Level.LIVE_READINESS),
+        "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.");
+    addIf(
+        lacks(Level.PROGRAM_CONFIG_MAPS), "The NetworkPolicy blocks clients on the host network.");
+    addIf(
+        lacks(Level.PROGRAM_CONFIG_MAPS) && hasTls && cluster.hasExporter(),
+        "The certificate alert resets when the exporter pod is replaced.");
+    addIf(
+        lacks(Level.CERTIFICATE_RELOAD) && hasTls,
+        "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.");
+    addIf(
+        lacks(Level.CERTIFICATE_RELOAD),
+        "A container that restarts during a rolling update gets the new configuration early.");
+    addIf(
+        cluster.defaults().level() == Level.IN_SYNC_READINESS,
+        "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.");
+    addIf(
+        lacks(Level.IN_SYNC_READINESS) && hasSeveralNodes,
+        "Readiness checks only the port, so rolling updates do not wait for in-sync replicas.");
+    addIf(
+        lacks(Level.SAFER_STARTUP),
+        "The startup probe allows 15 minutes, regardless of the disk size.");
+  }
+
+  private void addDiskReplacement() {
+    addIf(cluster.detectsBootstrapAutomatically(), """
+        A pod with a replaced disk can wait until "each other voter has all metadata".
+        If the other controllers are ready, make the leader append a record (docs/replace-a-disk.md#wait-for-recovery).""");
+    addIf(
+        cluster
+            .metadataVersion()
+            .filter(version -> version.matches("3\\.[0-6](\\D.*)?"))
+            .isPresent(),
+        """
+        A pod with a replaced disk logs "Direct-to-controller communication is not supported", because metadataVersion is below 3.7.
+        1. Make sure that the other controllers are ready, and that kafka-metadata-quorum.sh describe --replication shows no lag for them.
+        2. kubectl -n %s exec <pod> -c format -- touch /var/lib/kafka/data/kraft/may-format""".formatted(cluster.namespace()));
+    addIf(cluster.hasDynamicQuorum(), """
+        An original pod of this scaled-up cluster ignores an empty may-format file, and "waits until the others have a leader" after its disk is replaced.
+        1. Write the cluster id and a voter list into the file. The second voter is a placeholder that keeps the pod from electing itself.
+           kubectl -n %s exec <pod> -c format -- sh -c 'cd /etc/kafka-k3s; \
+        cluster=$(grep -o "cluster-id=[^ ]*" format.sh | cut -d= -f2); \
+        own=$(grep -o "[0-9]*@$POD_NAME[.][^,]*" $POD_NAME.properties); \
+        printf "%%s\\n" permitted "$cluster" "$own:temporary-directory-0A,2147483647@localhost:1:temporary-directory-1A" \
+        > /var/lib/kafka/data/kraft/may-format'
+        2. Restore the pod's directory id (docs/replace-a-disk.md#extra-steps-for-a-scaled-up-cluster).""".formatted(cluster.namespace()));
+  }
+
+  private boolean lacks(Level level) {
+    return !cluster.defaults().isAtLeast(level);
+  }
+
+  private void addIf(boolean applies, String note) {
+    if (applies) {
+      notes.add(note);
+    }
+  }
+}

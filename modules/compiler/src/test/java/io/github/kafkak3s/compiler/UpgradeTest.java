@@ -1,0 +1,210 @@
+package io.github.kafkak3s.compiler;
+
+import static io.github.kafkak3s.compiler.ReleasedBundlesTest.compileProject;
+import static io.github.kafkak3s.compiler.ReleasedBundlesTest.editKafkaYaml;
+import static io.github.kafkak3s.compiler.ReleasedBundlesTest.readCommittedBundles;
+import static io.github.kafkak3s.compiler.ReleasedBundlesTest.writeReleasedProject;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.GoldenFiles;
+import io.github.kafkak3s.compiler.ReleasedBundlesTest.ReleasedBundle;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.UpgradeScope;
+import io.github.kafkak3s.compiler.plan.ConsolePlan;
+import io.github.kafkak3s.compiler.plan.Plan;
+import io.github.kafkak3s.compiler.plan.PlanReport;
+import io.github.kafkak3s.compiler.plan.Planner;
+import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
+import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlReader;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Upgrades the bundles of all releases, and tests the plans of upgrades and their reverts. */
+class UpgradeTest {
+  private static final ReleasedBundle ONE_PASS =
+      new ReleasedBundle("unattended", Defaults.Level.LIVE_READINESS);
+  private static final ReleasedBundle FIRST_WATCHER =
+      new ReleasedBundle("upgrade", Defaults.Level.LIVE_READINESS);
+
+  @TempDir
+  private Path project;
+
+  @TestFactory
+  Stream<DynamicTest> upgradeRestartsNoKafkaPodAndIsComplete() throws IOException {
+    return ReleasedBundle.all()
+        .map(each -> each.toDynamicTest(() -> {
+          SortedMap<String, String> released = writeReleasedProject(each, project);
+
+          Compilation upgraded = upgrade(UpgradeScope.PROGRAMS);
+
+          String plan = planOf(upgraded);
+          assertFalse(plan.contains("Deletes records"), plan);
+          assertEquals(podTemplatesOf(released), podTemplatesOf(commit(upgraded)));
+          Compilation checked = compileProject(project);
+          assertEquals(filesOf(upgraded), filesOf(checked));
+          assertEquals(filesOf(upgraded), filesOf(upgrade(UpgradeScope.PROGRAMS)));
+          for (Cluster cluster : checked.clusters().values()) {
+            assertEquals(List.of(), new OutdatedParts(cluster).withoutRestart());
+            assertEquals(List.of(), new OutdatedParts(cluster).knownBugs());
+          }
+        }));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"topics-and-users, 1, 9", "admission-policy, 5, 9", "drill, 6, 7", "backup, 8, 9"})
+  void restartAdoptsTheNewestReachableDefaults(String name, int from, int to) throws IOException {
+    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.ofNumber(from)), project);
+
+    Map<String, String> upgraded = commit(upgrade(UpgradeScope.PROGRAMS_AND_PODS));
+
+    Compilation checked = compileProject(project);
+    assertEquals(upgraded, filesOf(checked));
+    Cluster cluster = checked.clusters().values().iterator().next();
+    assertEquals(to, cluster.defaults().level().number());
+    assertEquals(from, cluster.defaults().initialLevel().number());
+    assertEquals(to == 9, UpgradeNotes.limitations(cluster).isEmpty());
+  }
+
+  @Test
+  void plansUpgradeThatComesWithAnotherChange() throws IOException {
+    writeReleasedProject(ONE_PASS, project);
+    editKafkaYaml(
+        project,
+        text -> text.replace("partitions: 6", "partitions: 9").replace(", reads: [orders]", ""));
+
+    assertPlan("with-other-change", planOf(compileProject(project)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"unattended", "upgrade"})
+  void plansUpgradeAndItsRevert(String name) throws IOException {
+    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.LIVE_READINESS), project);
+    Compilation released = compileProject(project);
+    Compilation upgraded = upgrade(UpgradeScope.PROGRAMS);
+    String plan = planOf(upgraded);
+    commit(upgraded);
+
+    assertPlan(name + "-and-revert", plan + planOf(released));
+  }
+
+  @Test
+  void plansNewAdmissionPolicyByItsEffects() throws IOException {
+    writeReleasedProject(
+        new ReleasedBundle("admission-policy", Defaults.Level.IN_SYNC_READINESS), project);
+
+    assertPlan("admission-policy", planOf(upgrade(UpgradeScope.PROGRAMS)));
+  }
+
+  @Test
+  void newProgramDoesNotHideEditsOfTheSameObjects() throws IOException {
+    writeReleasedProject(FIRST_WATCHER, project);
+    editKafkaYaml(project, text -> text.replace("secret: storage", "secret: other") + """
+          patches:
+            - target: {kind: CronJob, name: kafka-prune}
+              patch: [{op: add, path: /spec/jobTemplate/spec/template/spec/containers/0/command/1, value: A=b}]
+            - target: {kind: ConfigMap, name: kafka-provision-program}
+              patch: [{op: add, path: /binaryData/other.jar, value: AAAA}]
+            - target: {kind: Role, name: kafka-restarter}
+              patch: [{op: add, path: /rules/-, value: {apiGroups: [""], resources: [secrets], verbs: ["*"]}}]
+        """);
+
+    assertPlan("with-patches", planOf(compileProject(project)));
+  }
+
+  @Test
+  void patchesForTheFormerJarsStillApply() throws IOException {
+    writeReleasedProject(FIRST_WATCHER, project);
+    editKafkaYaml(project, text -> text + """
+          patches:
+            - target: {kind: ConfigMap, name: kafka-placement-program}
+              patch: [{op: add, path: /metadata/labels/team, value: storage}]
+            - target: {kind: ConfigMap, name: kafka-provision-program}
+              patch: [{op: add, path: /metadata/labels/team, value: platform}]
+            - target: {kind: Deployment, name: kafka-provision}
+              patch: [{op: add, path: /spec/template/spec/volumes/1/configMap/defaultMode, value: 292}]
+        """);
+
+    Map<String, String> files = commit(upgrade(UpgradeScope.PROGRAMS));
+
+    assertTrue(files.get("kafka/kafka-backup-program.2-configmap.yaml").contains("team: storage"));
+    assertTrue(
+        files.get("kafka/kafka-provision-program.2-configmap.yaml").contains("team: platform"));
+    assertTrue(files.get("kafka/kafka-provision-deployment.yaml").contains("defaultMode: 292"));
+    assertEquals(files, filesOf(compileProject(project)));
+  }
+
+  private Compilation upgrade(UpgradeScope scope) {
+    return compileProject(
+        project, readCommittedBundles(project).upgrading(scope).adoptingCurrentDefaults());
+  }
+
+  private Map<String, String> commit(Compilation compilation) throws IOException {
+    Map<String, String> files = filesOf(compilation);
+    CaseFiles.replaceContents(project.resolve("deploy"), files);
+    return files;
+  }
+
+  private static Map<String, String> filesOf(Compilation compilation) {
+    Map<String, String> files = GoldenBundles.outputFiles(compilation);
+    files.remove("notes.txt");
+    return files;
+  }
+
+  private static List<Object> podTemplatesOf(Map<String, String> files) {
+    return files.keySet().stream()
+        .filter(name -> name.endsWith("-statefulset.yaml"))
+        .flatMap(name ->
+            YamlReader.readAll(name, files.get(name), YamlLimits.MANIFESTS, new Findings())
+                .stream())
+        .map(set -> YamlTrees.toSortedTree(set.at("spec", "template")))
+        .toList();
+  }
+
+  /** Returns the console plan of a change, which must not be a breaking change. */
+  private String planOf(Compilation compilation) {
+    Planner planner = new Planner();
+    Findings findings = new Findings();
+    Transitions.compareBundles(
+        readCommittedBundles(project), compilation.bundles(), Set.of(), findings, planner);
+    assertFalse(findings.hasErrors(), () -> findings.sorted().toString());
+    List<Plan> plans = new ArrayList<>();
+    planner
+        .changesByDirectory()
+        .forEach((directory, changes) -> plans.add(new Plan(directory, changes, List.of())));
+    PlanReport report =
+        new PlanReport("kafka.yaml", Optional.of("deploy"), plans, List.of(), Optional.empty());
+    return ConsolePlan.format(report, "plan.md").stream()
+        .map(line -> line.text() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private static void assertPlan(String name, String plan) throws IOException {
+    GoldenFiles.assertFileMatches(
+        CaseFiles.groupDirectory("upgrade-plans").resolve(name + ".txt"),
+        plan.replaceAll("-[0-9a-f]{10}\\b", "-<digest>"));
+  }
+}

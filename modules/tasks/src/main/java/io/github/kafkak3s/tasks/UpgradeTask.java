@@ -1,0 +1,120 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.UpgradeScope;
+import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
+import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Brings committed bundles up to date with this version of the plugin, and changes nothing else.
+ *
+ * @param restartKafka whether to also adopt the pod defaults, which restarts Kafka
+ * @param dryRun whether to print the plan and the notes without writing manifests
+ */
+public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint) {
+  public void run(CompileStep step) throws TaskFailureException {
+    PlanStep.run(step, "upgrade", (committed, plan) -> upgrade(step, committed, plan));
+  }
+
+  private void upgrade(CompileStep step, Compilation committed, PlanStep plan)
+      throws TaskFailureException {
+    requireNoPendingChange(step, committed);
+    UpgradeScope scope = restartKafka ? UpgradeScope.PROGRAMS_AND_PODS : UpgradeScope.PROGRAMS;
+    CompileStep upgrading =
+        step.withCommitted(step.committed().upgrading(scope)).withCurrentPluginDefaults();
+    Findings findings = new Findings();
+    Optional<Compilation> result = upgrading.compile(upgrading.committed(), findings);
+    if (findings.hasErrors()) {
+      new Console(step.module()).failOnErrors(step.fileName(), findings);
+    }
+    Compilation upgraded = result.orElseThrow();
+    requireCompleteUpgrade(step, committed, upgraded);
+    if (dryRun) {
+      Findings transitions = new Findings();
+      plan.compareAndPrint(
+          DeployedBundles.inOutputDirectory(step), upgraded, Set.of(), transitions);
+      step.failOnErrors(transitions);
+    } else {
+      new GenerateTask(null, null, skipLint).writeManifests(upgrading, upgraded, Set.of(), plan);
+    }
+    printNotes(step, committed, upgraded);
+    step.log().info(conclusion(step, plan));
+  }
+
+  /** A pending edit could restart Kafka, and reverting the upgrade would revert that edit too. */
+  private static void requireNoPendingChange(CompileStep step, Compilation committed)
+      throws TaskFailureException {
+    if (step.compareWithOutputDirectory(committed).driftedFiles().stream()
+        .anyMatch(file -> CheckTask.STATES_REPAIRED_BY_GENERATE.contains(file.state()))) {
+      throw new TaskFailureException(
+          "%s is out of date with %s, so the upgrade would include other changes. Undo your edits, or first commit the result of: %s"
+              .formatted(
+                  step.outputDisplayPath(),
+                  step.kafkaYamlDisplayPath(),
+                  step.generateCommandLine()));
+    }
+  }
+
+  /** Fails if the compiler has kept an older version, which it explains in its notes. */
+  private void requireCompleteUpgrade(CompileStep step, Compilation committed, Compilation upgraded)
+      throws TaskFailureException {
+    for (Cluster cluster : upgraded.clusters().values()) {
+      Defaults.Level level =
+          committed.clusters().get(cluster.directory()).defaults().level();
+      Defaults.Level target = restartKafka ? DowngradeChain.newestLevelReachableFrom(level) : level;
+      if (!new OutdatedParts(cluster).withoutRestart().isEmpty()
+          || !cluster.defaults().isAtLeast(target)) {
+        List<String> reasons = new ArrayList<>(upgraded.notes());
+        reasons.removeAll(committed.notes());
+        throw new TaskFailureException(
+            "%s/%s cannot be upgraded, and nothing was written.\n%s\nChange or remove that line, commit the result of %s, and upgrade again"
+                .formatted(
+                    step.outputDisplayPath(),
+                    cluster.directory(),
+                    String.join("\n", reasons),
+                    step.generateCommandLine()));
+      }
+    }
+  }
+
+  private static void printNotes(CompileStep step, Compilation committed, Compilation upgraded) {
+    upgraded.clusters().forEach((directory, cluster) -> {
+      printList(
+          step,
+          "Recommended for %s, in a later commit".formatted(directory),
+          UpgradeNotes.recommendations(committed.clusters().get(directory)));
+      printList(
+          step,
+          "Limitations of %s, until you upgrade with -Dkafka-k3s.restartKafka".formatted(directory),
+          UpgradeNotes.limitations(cluster));
+    });
+  }
+
+  private static void printList(CompileStep step, String heading, List<String> notes) {
+    if (notes.isEmpty()) {
+      return;
+    }
+    step.log().info(heading);
+    for (String note : notes) {
+      String item = "  * " + step.module().qualifyCommands(note).replace("\n", "\n    ");
+      item.lines().forEach(step.log()::info);
+    }
+  }
+
+  private String conclusion(CompileStep step, PlanStep plan) {
+    if (!plan.hasChanges()) {
+      return "The programs in %s are up to date".formatted(step.outputDisplayPath());
+    }
+    return dryRun
+        ? "This was a dry run, so no manifests were written"
+        : "Commit and deploy %s before you make other changes".formatted(step.outputDisplayPath());
+  }
+}
