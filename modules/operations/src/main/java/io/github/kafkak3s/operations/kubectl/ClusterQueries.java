@@ -68,6 +68,9 @@ public interface ClusterQueries {
   /** Returns the CronJobs of the namespace as a JSON list. */
   QueryResult cronJobs();
 
+  /** Returns the Roles and RoleBindings of the namespace as a JSON list. */
+  QueryResult roles();
+
   /** Returns the report that a backup or restore has left in a file on a broker's volume. */
   QueryResult backupReport(String pod, String file);
 

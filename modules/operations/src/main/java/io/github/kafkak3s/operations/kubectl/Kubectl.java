@@ -259,6 +259,11 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult roles() {
+    return runGetCommand("roles,rolebindings");
+  }
+
+  @Override
   public QueryResult backupReport(String pod, String file) {
     return runKubectl(List.of("exec", pod, "-c", "kafka", "--", "cat", file));
   }

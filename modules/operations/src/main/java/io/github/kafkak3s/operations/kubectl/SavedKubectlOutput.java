@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
  * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
  * {@code options.txt}, {@code brokers.txt}, {@code log-dirs.txt}, {@code secrets.txt},
- * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json},
+ * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json}, {@code roles.json},
  * {@code provisioner-report.json}, {@code <pod>.backup.report}, {@code <pod>.restore.report},
  * {@code cpu/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}. Only
  * {@code objects.json} is required.
@@ -125,6 +125,11 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   @Override
   public QueryResult cronJobs() {
     return readSavedFile("cronjobs.json");
+  }
+
+  @Override
+  public QueryResult roles() {
+    return readSavedFile("roles.json");
   }
 
   @Override

@@ -78,7 +78,7 @@ public record Status(
     console.missingLogs().ifPresent(lines);
     return new Status(
         problems,
-        console.summary(provisioning),
+        console.summary(differences, provisioning),
         new JsonReport(context, differences, provisioning),
         new AdoptionEntries(provisioning));
   }

@@ -120,7 +120,16 @@ class DataSafetyTest {
   private static Problem sampleOf(Method message, StatusContext context)
       throws ReflectiveOperationException {
     Map<Class<?>, Object> samples = Map.of(
-        StatusContext.class, context, String.class, "X", int.class, 1, List.class, List.of("X"));
+        StatusContext.class,
+        context,
+        String.class,
+        "X",
+        int.class,
+        1,
+        boolean.class,
+        true,
+        List.class,
+        List.of("X"));
     message.setAccessible(true);
     return (Problem) message.invoke(
         null, Stream.of(message.getParameterTypes()).map(samples::get).toArray());

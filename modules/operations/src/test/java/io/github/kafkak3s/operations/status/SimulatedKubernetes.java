@@ -478,6 +478,13 @@ final class SimulatedKubernetes implements ClusterQueries {
   }
 
   @Override
+  public QueryResult roles() {
+    return stateText("denied").equals("roles")
+        ? QueryResult.failure("roles is forbidden")
+        : listObjectsAsJson(false);
+  }
+
+  @Override
   public QueryResult backupReport(String pod, String file) {
     String name = pod + "." + file.substring(file.lastIndexOf('/') + 1);
     return new QueryResult(

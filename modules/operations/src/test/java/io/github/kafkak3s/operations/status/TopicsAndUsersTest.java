@@ -36,6 +36,13 @@ class TopicsAndUsersTest {
   private static final String WRITE_ORDERS = acl("allow write topic orders literal *");
   private static final String SHOP = user("shop", WRITE_ORDERS, "");
 
+  private static final String CORRECTIONS = """
+    provisioner: |
+      {version: 1, time: 2026-12-20T18:44:00Z, items: [], corrections: [
+        {time: 2026-12-18T10:00:00Z, kind: topic, name: orders, message: long ago},
+        {time: 2026-12-20T10:00:00Z, kind: user, name: shop, message: no longer allow read}]}
+    """;
+
   private static CommittedManifests declared;
 
   @BeforeAll
@@ -83,6 +90,11 @@ class TopicsAndUsersTest {
     topic   | a.b    | state: held, code: topic-reappeared              | a[.]b
     topic   | orders | state: failed, code: rejected                    | error: The topic provisioner cannot apply topic "orders"
     cluster | kafka  | state: waiting, code: kafka-unreachable          | is waiting to apply all topics and users
+    user    | shop   | state: held, code: manual-deny, commands: [kafka-acls --remove --force] | client.properties --remove --force
+    user    | shop   | state: held, code: manual-quota, commands: [kafka-configs --alter] | kafka-configs.sh
+    user    | shop   | state: held, code: manual-password               | Put a new password into the Secret
+    user    | shop   | state: failed, code: repeated-correction         | corrections of user "shop" do not last
+    cluster | kafka  | state: failed, code: superseded                  | start a new pod: kubectl -n kafka
     cluster | replicas | state: failed, code: move-blocked              | warning: The topic provisioner cannot reassign
     """)
   void namesUnappliedItemOnceWhileProvisionerIsUnready(
@@ -131,6 +143,47 @@ class TopicsAndUsersTest {
   }
 
   @Test
+  void listsRecentCorrectionsOfHealthyCluster() throws Exception {
+    SimulatedKubernetes cluster = cluster(declared, kafka(ORDERS, SHOP) + CORRECTIONS);
+    String output = cluster.statusMessages();
+    assertContains("seen: 2026-12-20 10:00:00Z: no longer allow read", output);
+    assertFalse(output.contains("long ago"), output);
+    assertReport("healthy", cluster.status().json().write(cluster.problems()));
+  }
+
+  @Test
+  void neverAdvisesGrantingAccessToLockedOutUser() throws Exception {
+    String shop =
+        user("shop", WRITE_ORDERS + acl("deny all topic * literal *"), "producer_byte_rate: 1.0");
+    String output = messages(declared, kafka(ORDERS, shop) + CORRECTIONS + """
+      log: >
+        [2026-12-20 18:44:50,000] INFO Principal = User:shop is Denied operation = WRITE from host = 10.42.0.9
+        on resource = Topic:LITERAL:orders for request = Produce (kafka.authorizer.logger)
+      """);
+    assertContains("warning: Kafka restricts user \"shop\" more than kafka.yaml does", output);
+    assertContains("has a deny ACL that was set by hand", output);
+    assertFalse(output.contains("next pass") || output.contains("grant"), output);
+  }
+
+  @Test
+  void idleContainerDoesNotHideCrashingProvisioner() throws Exception {
+    String output = messages(declared, kafka(ORDERS, SHOP) + """
+      provisioner: ''
+      changes:
+        Pod/kafka-provision-7d4f9c-x2x4k:
+          status:
+            conditions: [{type: Initialized, status: "True"}]
+            containerStatuses:
+              - {name: access, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+              - name: provision
+                restartCount: 5
+                state: {waiting: {reason: CrashLoopBackOff}}
+                lastState: {terminated: {reason: OOMKilled, exitCode: 137}}
+      """);
+    assertContains("memory", output);
+  }
+
+  @Test
   void reportsLostUsersAndChangedQuotas() throws Exception {
     assertContains(
         "error: Kafka does not grant the access that kafka.yaml declares for user \"shop\"",
@@ -162,6 +215,9 @@ class TopicsAndUsersTest {
     assertContains("has revoked from user \"old\"", output);
     assertContains("to revoke the access, set provisioner.paused to false", output);
     assertFalse(output.contains("tool-a"), output);
+    assertContains(
+        "to revoke the access, wait for the next pass",
+        messages(complete, kafka(ORDERS, SHOP + user("old", "", "")) + CORRECTIONS));
   }
 
   @ParameterizedTest

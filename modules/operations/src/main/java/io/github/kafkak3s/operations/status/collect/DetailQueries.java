@@ -79,7 +79,7 @@ record DetailQueries(
         () -> BackupReport.parse(queries.backupReport(pod, file).text()));
   }
 
-  private static Listing toListing(String name, QueryResult answer) {
+  static Listing toListing(String name, QueryResult answer) {
     try {
       Optional<String> error =
           answer.error().isEmpty() ? Optional.empty() : Optional.of(answer.lastError());

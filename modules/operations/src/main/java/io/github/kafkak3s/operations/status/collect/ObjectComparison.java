@@ -10,6 +10,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.model.FieldDifference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,11 +20,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares a committed object with its live counterpart. Ignores fields that the API server adds,
- * but reports extra ConfigMap keys.
+ * Compares a committed object with its live counterpart. Additional live fields are mostly defaults
+ * of the API server, so they are reported only in ConfigMaps, selectors, NetworkPolicies, Roles and
+ * RoleBindings.
  */
 final class ObjectComparison {
-  private static final Set<String> COMPARED_FIELDS = Set.of("spec", "data", "binaryData");
+  private static final List<String> COMPARED_FIELDS =
+      List.of("spec", "data", "binaryData", "rules", "subjects", "roleRef");
+
+  private static final Set<String> DATA_FIELDS = Set.of("data", "binaryData");
+
+  /** The kinds in which any additional field changes who has access. */
+  private static final Set<String> ACCESS_KINDS = Set.of("NetworkPolicy", "Role", "RoleBinding");
+
+  private static final Set<String> SELECTORS = Set.of("selector", "nodeSelector", "labelSelector");
+
+  /** In a peer of a NetworkPolicy, an empty selector differs from a missing selector. */
+  private static final Set<String> PEER_SELECTORS = Set.of("podSelector", "namespaceSelector");
 
   /** The merge keys that identify list items. */
   private static final List<String> MERGE_KEYS =
@@ -50,27 +63,19 @@ final class ObjectComparison {
   static List<FieldDifference> findDifferences(
       K8sObject committed, YamlNode otherVersion, Optional<OptionCatalogue> catalogue) {
     ObjectComparison comparison = new ObjectComparison(committed, catalogue);
-    for (YamlMap.Entry part : committed.node().entries()) {
-      if (COMPARED_FIELDS.contains(part.name())) {
-        comparison.compare(List.of(part.name()), part.value(), otherVersion.at(part.name()));
-      }
-    }
-    if (committed.hasKind("ConfigMap") && otherVersion.at("data") instanceof YamlMap data) {
-      data.byName().keySet().stream()
-          .filter(key -> committed.node().at("data", key) == null)
-          .forEach(key -> comparison.addDifference(List.of(key), "set", ""));
+    for (String field : COMPARED_FIELDS) {
+      comparison.compare(List.of(field), committed.node().at(field), otherVersion.at(field));
     }
     return List.copyOf(comparison.found);
   }
 
   private void compare(List<String> path, YamlNode expected, YamlNode live) {
-    if (expected instanceof YamlMap map) {
-      for (YamlMap.Entry entry : map.entries()) {
-        compare(
-            appendToPath(path, entry.name()),
-            entry.value(),
-            live == null ? null : live.at(entry.name()));
-      }
+    if (expected == null) {
+      compareAddedField(path, live);
+    } else if (live == null && isPeerSelector(path)) {
+      addDifference(path, "", FieldDifference.SET);
+    } else if (expected instanceof YamlMap map) {
+      compareMaps(path, map, live == null ? map.emptyMap() : live);
     } else if (expected instanceof YamlList list) {
       compareLists(path, list.items(), live == null ? List.of() : live.itemsAt());
     } else if (expected instanceof YamlScalar scalar && !scalar.isNull()) {
@@ -79,6 +84,49 @@ final class ObjectComparison {
         compareTexts(path, scalar.text(), value);
       }
     }
+  }
+
+  private void compareMaps(List<String> path, YamlMap expected, YamlNode live) {
+    Set<String> keys = new LinkedHashSet<>(expected.byName().keySet());
+    live.entriesAt().forEach(entry -> keys.add(entry.name()));
+    keys.forEach(key -> compare(appendToPath(path, key), expected.at(key), live.at(key)));
+  }
+
+  private void compareAddedField(List<String> path, YamlNode live) {
+    boolean isExact = ACCESS_KINDS.contains(committed.kind())
+        || DATA_FIELDS.contains(path.get(0))
+        || !Collections.disjoint(path, SELECTORS);
+    if (!isExact || live == null || isDefault(path, live)) {
+      return;
+    }
+    if (live instanceof YamlMap map && !isPeerSelector(path)) {
+      compareMaps(path, map.emptyMap(), map);
+    } else {
+      addDifference(path, FieldDifference.SET, "");
+    }
+  }
+
+  private boolean isPeerSelector(List<String> path) {
+    return committed.hasKind("NetworkPolicy")
+        && path.size() > 2
+        && PEER_SELECTORS.contains(path.get(path.size() - 1));
+  }
+
+  /** Returns whether the API server returns this value for an omitted field. */
+  private boolean isDefault(List<String> path, YamlNode live) {
+    if (live instanceof YamlScalar scalar && scalar.isNull()) {
+      return true;
+    }
+    boolean hasEgress = !committed.node().itemsAt("spec", "egress").isEmpty();
+    return switch (committed.kind() + " " + path.get(path.size() - 1)) {
+      case "NetworkPolicy protocol" -> live.textAt().equals("TCP");
+      case "NetworkPolicy policyTypes" ->
+        live.textsAt().equals(hasEgress ? List.of("Ingress", "Egress") : List.of("Ingress"));
+      case "RoleBinding apiGroup" -> true;
+      case "RoleBinding namespace" ->
+        committed.namespace().isEmpty() || live.textAt().equals(committed.namespace());
+      default -> false;
+    };
   }
 
   private void compareLists(List<String> path, List<YamlNode> expected, List<YamlNode> live) {
@@ -90,12 +138,12 @@ final class ObjectComparison {
           if (liveItems.containsKey(name)) {
             compare(appendToPath(path, name), value, liveItems.get(name));
           } else {
-            addDifference(appendToPath(path, name), "", "set");
+            addDifference(appendToPath(path, name), "", FieldDifference.SET);
           }
         });
         liveItems.keySet().stream()
             .filter(name -> !expectedItems.containsKey(name))
-            .forEach(name -> addDifference(appendToPath(path, name), "set", ""));
+            .forEach(name -> addDifference(appendToPath(path, name), FieldDifference.SET, ""));
         return;
       }
     }
@@ -165,7 +213,7 @@ final class ObjectComparison {
   private void addDifference(List<String> path, String live, String expected) {
     List<String> steps = new ArrayList<>(path);
     steps.removeIf(step -> step.equals("spec") || step.equals("template"));
-    if (COMPARED_FIELDS.contains(path.get(0)) && !path.get(0).equals("spec")) {
+    if (DATA_FIELDS.contains(path.get(0))) {
       steps.remove(0);
     }
     found.add(new FieldDifference(

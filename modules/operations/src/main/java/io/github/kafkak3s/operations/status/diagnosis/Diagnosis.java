@@ -163,6 +163,7 @@ public final class Diagnosis {
     UnappliedChanges unapplied = new UnappliedChanges(context, provisioning, backups);
     results.put(Check.PROVISIONER_PASSES, unapplied.diagnoseProvisioner());
     results.put(Check.UNAPPLIED_CHANGES, unapplied.findProblems());
+    results.put(Check.CORRECTIONS, unapplied.listCorrections());
   }
 
   private void checkTopicsAndUsers() {
@@ -188,7 +189,9 @@ public final class Diagnosis {
   private void checkClients() {
     if (context.kafkaPods().stream().anyMatch(PodState::isServing)) {
       results.put(Check.BLOCKED_CLIENTS, new NetworkProblems(context).diagnoseBlockedClients());
-      results.put(Check.REJECTED_CLIENTS, new ClientProblems(context).findProblems());
+      results.put(
+          Check.REJECTED_CLIENTS,
+          new ClientProblems(context, provisioning.declared().users()).findProblems());
     }
   }
 

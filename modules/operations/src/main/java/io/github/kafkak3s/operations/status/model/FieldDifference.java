@@ -13,6 +13,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
  */
 public record FieldDifference(
     String kind, String name, String field, String live, String committed) {
+  /** The placeholder for the value of a field that only one side has. */
+  public static final String SET = "set";
+
   public static FieldDifference ofMissingObject(K8sObject object) {
     return new FieldDifference(object.kind(), object.name(), "", "", "");
   }
@@ -20,6 +23,10 @@ public record FieldDifference(
   /** Returns the object's kind and name, for example {@code StatefulSet kafka}. */
   public String kindAndName() {
     return kind + " " + name;
+  }
+
+  public boolean isOnlyInCluster() {
+    return live.equals(SET) && committed.isEmpty();
   }
 
   public boolean isSameField(FieldDifference other) {

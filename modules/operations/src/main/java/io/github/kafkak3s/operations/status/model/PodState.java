@@ -207,6 +207,9 @@ public record PodState(K8sObject object, List<ContainerState> containers) {
    * Returns whether the main container runs and is not crash-looping. The pod need not be ready.
    */
   public boolean isRunningNormally() {
-    return runningContainer().filter(container -> !container.isFailing()).isPresent();
+    return runningContainer().isPresent()
+        && containers.stream()
+            .filter(each -> !each.isInit())
+            .allMatch(each -> each.runningSince().isPresent() && !each.isFailing());
   }
 }

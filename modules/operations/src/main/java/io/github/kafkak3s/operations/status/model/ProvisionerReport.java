@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +19,12 @@ import java.util.stream.Stream;
  *
  * @param time the end of the pass
  * @param items the topics, users and cluster settings that are not applied
+ * @param corrections the latest manual changes that the pod has reverted, and its repairs
+ * @param keepsRestrictions false for an earlier release, which also reverts deny ACLs and tighter
+ *     quotas
  */
-public record ProvisionerReport(Instant time, List<Item> items) {
+public record ProvisionerReport(
+    Instant time, List<Item> items, List<CorrectedItem> corrections, boolean keepsRestrictions) {
   /** The provisioner makes a pass every minute. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
@@ -52,6 +57,11 @@ public record ProvisionerReport(Instant time, List<Item> items) {
     TOPIC_REAPPEARED,
     PAUSED,
     VANISHED,
+    MANUAL_DENY,
+    MANUAL_QUOTA,
+    MANUAL_PASSWORD,
+    REPEATED_CORRECTION,
+    SUPERSEDED,
     OTHER
   }
 
@@ -60,6 +70,7 @@ public record ProvisionerReport(Instant time, List<Item> items) {
    *
    * @param reason the code as the provisioner spells it, such as {@code secret-missing}
    * @param isRevocation whether Kafka still grants access that Git has revoked
+   * @param commands the Kafka tools and arguments that end a hold, without connection options
    */
   public record Item(
       Kind kind,
@@ -68,7 +79,8 @@ public record ProvisionerReport(Instant time, List<Item> items) {
       String reason,
       boolean isRevocation,
       Optional<Instant> since,
-      String message) {
+      String message,
+      List<String> commands) {
     public Code code() {
       return parseConstant(reason, Code.OTHER);
     }
@@ -80,6 +92,9 @@ public record ProvisionerReport(Instant time, List<Item> items) {
     }
   }
 
+  /** A difference that the provisioner has corrected without a new commit. */
+  public record CorrectedItem(Instant time, Kind kind, String name, String message) {}
+
   /** Parses a report; empty if the text is incomplete or of an unknown version. */
   public static Optional<ProvisionerReport> parse(String json) {
     return YamlReader.readSingleDocument("report", json, YamlLimits.MANIFESTS, new Findings())
@@ -87,7 +102,19 @@ public record ProvisionerReport(Instant time, List<Item> items) {
         .flatMap(root -> Timestamps.parse(root.textAt("time"))
             .map(time -> new ProvisionerReport(
                 time,
-                root.itemsAt("items").stream().map(ProvisionerReport::parseItem).toList())));
+                root.itemsAt("items").stream().map(ProvisionerReport::parseItem).toList(),
+                root.itemsAt("corrections").stream()
+                    .map(each -> parseCorrection(each, time))
+                    .toList(),
+                root.at("corrections") != null)));
+  }
+
+  private static CorrectedItem parseCorrection(YamlNode item, Instant reportTime) {
+    return new CorrectedItem(
+        Timestamps.parse(item.textAt("time")).orElse(reportTime),
+        parseConstant(item.textAt("kind"), Kind.CLUSTER),
+        item.textAt("name"),
+        item.textAt("message"));
   }
 
   private static Item parseItem(YamlNode item) {
@@ -98,7 +125,8 @@ public record ProvisionerReport(Instant time, List<Item> items) {
         item.textAt("code"),
         item.textAt("revocation").equals("true"),
         Timestamps.parse(item.textAt("since")),
-        item.textAt("message"));
+        item.textAt("message"),
+        item.textsAt("commands"));
   }
 
   private static <E extends Enum<E>> E parseConstant(String token, E fallback) {
@@ -116,7 +144,7 @@ public record ProvisionerReport(Instant time, List<Item> items) {
   /** Returns whether the pass got as far as comparing all topics and users. */
   public boolean hasCompared() {
     return items.stream()
-        .noneMatch(
-            item -> item.code() == Code.KAFKA_UNREACHABLE || item.code() == Code.NOT_COMPARED);
+        .map(Item::code)
+        .noneMatch(Set.of(Code.KAFKA_UNREACHABLE, Code.NOT_COMPARED, Code.SUPERSEDED)::contains);
   }
 }

@@ -46,6 +46,16 @@ public record Provisioning(StatusContext context, DeclaredState declared, boolea
         .filter(report -> isDeployed && !report.isStaleAt(context.time()));
   }
 
+  /** Returns whether the provisioner keeps manual restrictions, and revokes access while paused. */
+  public boolean keepsRestrictions() {
+    return context
+        .details()
+        .provisionerReport()
+        .join()
+        .filter(ProvisionerReport::keepsRestrictions)
+        .isPresent();
+  }
+
   public List<ProvisionerReport.Item> unappliedItems() {
     return currentReport().map(ProvisionerReport::items).orElse(List.of());
   }

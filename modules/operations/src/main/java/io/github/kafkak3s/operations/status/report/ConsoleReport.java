@@ -45,7 +45,7 @@ public record ConsoleReport(StatusContext context) {
   }
 
   /** Returns the last line for a cluster without problems. */
-  public String summary(Provisioning provisioning) {
+  public String summary(ManifestDrift drift, Provisioning provisioning) {
     String name = context.committed().name();
     if (context.isStopped()) {
       return name + " is stopped on purpose, as the committed manifests specify";
@@ -54,6 +54,10 @@ public record ConsoleReport(StatusContext context) {
         .map(subjects ->
             "and the Kubernetes objects match the committed manifests. Not checked: " + subjects)
         .orElse("and the cluster matches the committed manifests");
+    if (!drift.unknownKinds().isEmpty()) {
+      match += ". These kinds could not be compared: "
+          + NameLists.joinNames(List.copyOf(drift.unknownKinds()));
+    }
     if (context.kafka().leader().isEmpty()) {
       return "No problem was found. All pods are ready, " + match;
     }

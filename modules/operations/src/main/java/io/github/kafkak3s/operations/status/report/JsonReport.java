@@ -165,6 +165,8 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
     return Json.object(
         "lastPass",
         report.time().toString(),
+        "corrections",
+        report.corrections().stream().map(JsonReport::correctionToJson).toList(),
         "unapplied",
         report.items().stream()
             .map(item -> Json.object(
@@ -179,6 +181,18 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
                 "message",
                 item.message()))
             .toList());
+  }
+
+  private static Map<String, Object> correctionToJson(ProvisionerReport.CorrectedItem item) {
+    return Json.object(
+        "time",
+        item.time().toString(),
+        "kind",
+        token(item.kind()),
+        "name",
+        item.name(),
+        "message",
+        item.message());
   }
 
   private static String token(Enum<?> constant) {

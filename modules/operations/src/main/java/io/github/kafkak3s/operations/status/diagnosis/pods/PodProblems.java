@@ -17,6 +17,7 @@ import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,10 +45,13 @@ public record PodProblems(StatusContext context) {
               ? "will be recreated after stopping"
               : "will not be recreated, because the StatefulSet was scaled down");
     }
-    for (ContainerState container : pod.containers()) {
-      if (!container.isReadyOrCompleted()) {
-        return diagnoseUnreadyPod(pod, container);
-      }
+    // A running container can be unready only because another container of its pod fails.
+    Optional<ContainerState> unready = pod.containers().stream()
+        .filter(each -> !each.isReadyOrCompleted())
+        .min(Comparator.comparing(
+            each -> !each.isInit() && each.runningSince().isPresent() && !each.isFailing()));
+    if (unready.isPresent()) {
+      return diagnoseUnreadyPod(pod, unready.get());
     }
     return pod.containers().isEmpty() ? diagnosePodSetup(pod) : diagnoseFailingReadiness(pod);
   }

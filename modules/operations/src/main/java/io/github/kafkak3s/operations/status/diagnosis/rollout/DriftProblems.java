@@ -15,6 +15,7 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -134,7 +135,20 @@ public record DriftProblems(StatusContext context, ManifestDrift differences) {
     if (remaining.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(withDifferences(describeDrift(remaining), remaining));
+    return Optional.of(withDifferences(describeDrift(remaining), remaining)
+        .withMoreHelp(removalAdvice(remaining)));
+  }
+
+  private String removalAdvice(List<FieldDifference> remaining) {
+    String objects = remaining.stream()
+        .filter(FieldDifference::isOnlyInCluster)
+        .map(each -> each.kind().toLowerCase(Locale.ROOT) + "/" + each.name())
+        .distinct()
+        .collect(Collectors.joining(" "));
+    return objects.isEmpty()
+        ? ""
+        : "applying manifests can keep a field that was added by hand. To remove that field, run "
+            + context.kubectlCommand("edit " + objects);
   }
 
   private Problem describeDrift(List<FieldDifference> remaining) {

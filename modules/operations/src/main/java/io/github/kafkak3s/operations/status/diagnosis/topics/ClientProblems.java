@@ -5,7 +5,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
+import io.github.kafkak3s.operations.status.model.Access;
 import io.github.kafkak3s.operations.status.model.ContainerState;
+import io.github.kafkak3s.operations.status.model.DeclaredUsers;
 import io.github.kafkak3s.operations.status.model.FailureLog.TimedMatch;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports clients that the brokers reject because of a wrong password or missing ACLs. */
-public record ClientProblems(StatusContext context) {
+public record ClientProblems(StatusContext context, DeclaredUsers users) {
   private static final int MIN_ATTEMPTS = 3;
   private static final Duration LOOKBACK = Duration.ofMinutes(10);
 
@@ -38,6 +40,8 @@ public record ClientProblems(StatusContext context) {
 
   private static final Pattern ACCESS_DENIED_MESSAGE = Pattern.compile(
       "Principal = .* is Denied operation = \\S+ from host = (\\S+) .*?(?= \\([\\w.]+\\)$|$)");
+
+  private static final Pattern PRINCIPAL = Pattern.compile("Principal = (.*?) is Denied");
 
   public List<Problem> findProblems() {
     return Stream.concat(
@@ -71,12 +75,41 @@ public record ClientProblems(StatusContext context) {
 
   private Problem diagnoseMissingAcl(List<TimedMatch> attempts) {
     TimedMatch last = attempts.get(attempts.size() - 1);
-    return AuthorizerErrors.TABLE
-        .match(last.match().group(), new Advice(context))
-        .orElseThrow()
-        .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
+    return diagnoseLockout(last.match().group())
+        .orElseGet(() -> AuthorizerErrors.TABLE
+            .match(last.match().group(), new Advice(context))
+            .orElseThrow()
+            .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR))
         .withPods(List.of(clientName(last)), "received an authorization error")
         .withEvidence(last.time(), last.match().group());
+  }
+
+  /** Advice to grant the access would change the user's declaration, which lifts its deny ACLs. */
+  private Optional<Problem> diagnoseLockout(String logLine) {
+    return PRINCIPAL
+        .matcher(logLine)
+        .results()
+        .map(match -> match.group(1))
+        .findFirst()
+        .filter(this::hasUndeclaredDenyAcl)
+        .map(
+            principal -> Problem.warning("Kafka denies requests of user \""
+                    + users.nameOf(principal) + "\", which has a deny ACL that was set by hand")
+                .withHelp(
+                    "find out why the ACL was set before you change this user. If the user is locked out on purpose, stop the client"));
+  }
+
+  private boolean hasUndeclaredDenyAcl(String principal) {
+    Access declared = users.byPrincipal().get(principal);
+    return declared != null
+        && context
+            .kafka()
+            .users()
+            .map(all -> all.get(principal))
+            .orElse(Access.NONE)
+            .aclsNotIn(declared)
+            .stream()
+            .anyMatch(Access.Acl::isDenied);
   }
 
   private Problem diagnoseWrongPassword(List<TimedMatch> attempts) {

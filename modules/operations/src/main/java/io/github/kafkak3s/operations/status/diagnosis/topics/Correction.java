@@ -15,11 +15,15 @@ final class Correction {
 
   /** Returns the step as an imperative, to complete a line such as "to recreate the topic, …". */
   static String step(Provisioning provisioning) {
+    return step(provisioning, provisioning.declared().isPaused());
+  }
+
+  private static String step(Provisioning provisioning, boolean isPaused) {
     StatusContext context = provisioning.context();
     if (!provisioning.isDeployed()) {
       return "deploy the commit: " + context.applyCommand();
     }
-    if (provisioning.declared().isPaused()) {
+    if (isPaused) {
       return RESUME;
     }
     if (!provisioning.hasProcessedCommit()
@@ -30,6 +34,12 @@ final class Correction {
       return "wait for the next pass of the topic provisioner, which starts within a minute";
     }
     return "rerun the topic provisioner: " + new ProvisionProblems(context).rerunCommand();
+  }
+
+  /** Returns the step after which the provisioner revokes access. */
+  static String revocationStep(Provisioning provisioning) {
+    return step(
+        provisioning, provisioning.declared().isPaused() && !provisioning.keepsRestrictions());
   }
 
   static String logCommand(StatusContext context) {

@@ -1,8 +1,10 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.util.List;
 
@@ -57,9 +59,11 @@ public final class ProvisionMessages {
         .withHelp("look for the reason in its log: " + Correction.logCommand(context));
   }
 
-  static Problem paused() {
+  static Problem paused(boolean stillRevokes) {
     return Problem.warning(
-            "The topic provisioner is paused, so topics, users and passwords do not follow Git")
+            stillRevokes
+                ? "The topic provisioner is paused, so it applies only revocations, new passwords and settings that keep more records"
+                : "The topic provisioner is paused, so topics, users and passwords do not follow Git")
         .withHelp("to resume it, " + Correction.RESUME);
   }
 
@@ -82,6 +86,28 @@ public final class ProvisionMessages {
     return Problem.warning("The topic provisioner holds back a change to " + subjects)
         .withHelp(
             "decide as shown above. All other changes are still applied (docs/data-safety.md)");
+  }
+
+  static Problem repeatedCorrection(StatusContext context, String subjects) {
+    return Problem.error("The topic provisioner's corrections of " + subjects + " do not last")
+        .withHelp(
+            "stop the application or script that keeps changing Kafka",
+            "an old provisioner pod can also keep running on a Kubernetes node that is not ready. To find that node, run "
+                + context.kubectlCommand("get pods -o wide"));
+  }
+
+  static Problem superseded(String restartCommand) {
+    return Problem.error(
+            "The topic provisioner changes nothing, because another provisioner started after it")
+        .withHelp("if no other provisioner runs, start a new pod: " + restartCommand);
+  }
+
+  static Problem recentCorrections(List<String> corrections) {
+    return Problem.info(
+            "The topic provisioner has corrected differences from kafka.yaml in the last 24 hours")
+        .withEvidenceSample(corrections)
+        .withHelp("to make a change last, declare it" + CommittedManifests.APPLY_EDIT_ADVICE)
+        .withTraits(Trait.NOTICE);
   }
 
   static Problem failed(String subjects) {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport.Code;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport.Item;
@@ -11,6 +12,7 @@ import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,6 +26,12 @@ public record UnappliedChanges(
     StatusContext context, Provisioning provisioning, BackupStatus backups) {
   /** How long the provisioner may wait before that is a warning. */
   private static final int NORMAL_WAIT_MINUTES = 5;
+
+  /**
+   * The reasons that need a decision for each topic or user, so their items are never shortened.
+   */
+  private static final Set<Code> DECIDED_SEPARATELY =
+      Set.of(Code.KEEPS_LESS, Code.TOPIC_REAPPEARED, Code.MANUAL_DENY, Code.MANUAL_QUOTA);
 
   /**
    * Reports a provisioner that runs, but does not compare. Any problem of Kafka can be the cause.
@@ -59,7 +67,7 @@ public record UnappliedChanges(
   public List<Problem> findProblems() {
     List<Problem> problems = new ArrayList<>();
     if (provisioning.declared().isPaused()) {
-      problems.add(ProvisionMessages.paused());
+      problems.add(ProvisionMessages.paused(provisioning.keepsRestrictions()));
     }
     provisioning.unappliedItems().stream()
         .filter(item -> !item.isMove() && item.code() != Code.KAFKA_UNREACHABLE)
@@ -71,18 +79,26 @@ public record UnappliedChanges(
     return problems;
   }
 
-  /**
-   * A decision about a topic's records gets a problem of its own, so that it is never shortened.
-   */
+  /** Lists the corrections of the last day, newest first. */
+  public Optional<Problem> listCorrections() {
+    List<String> lines = provisioning.currentReport().stream()
+        .flatMap(report -> report.corrections().stream())
+        .filter(each -> each.time().isAfter(context.time().minus(Duration.ofDays(1))))
+        .sorted(Comparator.comparing(ProvisionerReport.CorrectedItem::time).reversed())
+        .map(each -> Timestamps.format(each.time()) + ": " + each.message())
+        .toList();
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ProvisionMessages.recentCorrections(lines));
+  }
+
   private static List<Object> groupOf(Item item) {
-    boolean concernsRecords =
-        item.code() == Code.KEEPS_LESS || item.code() == Code.TOPIC_REAPPEARED;
     return List.of(
         item.kind(),
         item.state(),
         item.reason(),
         item.isRevocation(),
-        concernsRecords ? item.name() : "");
+        DECIDED_SEPARATELY.contains(item.code()) ? item.name() : "");
   }
 
   private Problem describe(List<Item> items) {
@@ -108,6 +124,13 @@ public record UnappliedChanges(
       case PAUSED -> byState.withHelp("to apply the change, " + Correction.RESUME);
       case VANISHED ->
         backups.helpForMissingTopics(names).map(byState::withHelp).orElse(byState);
+      case KEEPS_LESS -> byState.withMoreHelp(environmentAdvice());
+      case MANUAL_DENY -> UserMessages.manualRestriction("a deny ACL", subjects, commandsOf(items));
+      case MANUAL_QUOTA -> UserMessages.manualRestriction("a quota", subjects, commandsOf(items));
+      case MANUAL_PASSWORD -> UserMessages.manualPassword(subjects);
+      case REPEATED_CORRECTION -> ProvisionMessages.repeatedCorrection(context, subjects);
+      case SUPERSEDED ->
+        ProvisionMessages.superseded(new ProvisionProblems(context).rerunCommand());
       default -> byState;
     };
     return problem
@@ -116,6 +139,25 @@ public record UnappliedChanges(
             .map(item -> Lines.splitIfLong(item.message()))
             .distinct()
             .toList());
+  }
+
+  /**
+   * The provisioner does not know its environment. Without one, a bundle has its cluster's name.
+   */
+  private String environmentAdvice() {
+    CommittedManifests committed = context.committed();
+    return committed.name().endsWith("/" + committed.environment())
+        ? ""
+        : "to confirm the change, also pass -Dkafka-k3s.environment=" + committed.environment();
+  }
+
+  private List<String> commandsOf(List<Item> items) {
+    return items.stream()
+        .flatMap(item -> item.commands().stream())
+        .map(command -> command.split(" ", 2))
+        .filter(parts -> parts.length == 2)
+        .map(parts -> context.committed().toolCommand(parts[0], "", parts[1]))
+        .toList();
   }
 
   private Problem describeWait(List<Item> items, String subjects) {

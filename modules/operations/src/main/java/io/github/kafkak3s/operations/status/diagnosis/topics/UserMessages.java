@@ -39,6 +39,29 @@ final class UserMessages {
             "to go back to the quotas in kafka.yaml, " + correction);
   }
 
+  static Problem newRestriction(List<String> users) {
+    return Problem.warning("Kafka restricts " + NameLists.nounWithQuotedNames("user", users)
+            + " more than kafka.yaml does")
+        .withHelp(
+            "the topic provisioner keeps restrictions that were set by hand. For the command that lifts them, run the status goal again in a minute");
+  }
+
+  static Problem manualRestriction(String restriction, String user, List<String> commands) {
+    return Problem.warning(
+            "The topic provisioner keeps " + restriction + " that was set by hand for " + user)
+        .withHelp(
+            "find out why it was set. To keep it, declare it for the user"
+                + CommittedManifests.APPLY_EDIT_ADVICE,
+            commands.isEmpty() ? "" : "to lift it, run " + String.join(" && ", commands));
+  }
+
+  static Problem manualPassword(String users) {
+    return Problem.warning(
+            "The topic provisioner keeps a password that was set by hand for " + users)
+        .withHelp(
+            "the password in the Secret no longer works, and may have leaked. Put a new password into the Secret (docs/security.md, \"Change a password\")");
+  }
+
   static Problem undeclaredUsers(List<String> users) {
     return Problem.info(
             "kafka.yaml does not declare the " + NameLists.nounWithQuotedNames("user", users))

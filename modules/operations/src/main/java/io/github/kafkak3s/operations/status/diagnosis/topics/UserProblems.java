@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +22,7 @@ public final class UserProblems {
   private final Differences revoked = new Differences();
   private final Differences excess = new Differences();
   private final Differences missing = new Differences();
+  private final Differences restricted = new Differences();
   private final Differences quotas = new Differences();
 
   /** The differences of one kind, each as a sentence that starts with the user's name. */
@@ -34,13 +35,11 @@ public final class UserProblems {
       evidence.add(user + " " + predicate);
     }
 
-    private Stream<Problem> describe(BiFunction<List<String>, String, Problem> message) {
+    private Stream<Problem> describe(Function<List<String>, Problem> message) {
       if (users.isEmpty()) {
         return Stream.empty();
       }
-      return Stream.of(message
-          .apply(List.copyOf(users), Correction.step(provisioning))
-          .withEvidenceSample(List.copyOf(evidence)));
+      return Stream.of(message.apply(List.copyOf(users)).withEvidenceSample(List.copyOf(evidence)));
     }
   }
 
@@ -52,9 +51,10 @@ public final class UserProblems {
 
   /** Reports access beyond the commit. It is an error whatever the provisioner is doing. */
   public List<Problem> diagnoseExcessAccess() {
+    String step = Correction.revocationStep(provisioning);
     return Stream.concat(
-            revoked.describe(UserMessages::revokedAccess),
-            excess.describe(UserMessages::excessPermissions))
+            revoked.describe(users -> UserMessages.revokedAccess(users, step)),
+            excess.describe(users -> UserMessages.excessPermissions(users, step)))
         .toList();
   }
 
@@ -63,9 +63,12 @@ public final class UserProblems {
    * reason.
    */
   public List<Problem> diagnoseDeclaredUsers() {
-    return Stream.concat(
-            missing.describe(UserMessages::missingAccess),
-            quotas.describe(UserMessages::differentQuotas))
+    String step = Correction.step(provisioning);
+    return Stream.of(
+            missing.describe(users -> UserMessages.missingAccess(users, step)),
+            restricted.describe(UserMessages::newRestriction),
+            quotas.describe(users -> UserMessages.differentQuotas(users, step)))
+        .flatMap(Function.identity())
         .toList();
   }
 
@@ -104,6 +107,7 @@ public final class UserProblems {
   }
 
   private void compareUser(String user, Access wanted, Access actual) {
+    List<String> denials = new ArrayList<>();
     List<String> shortfalls = new ArrayList<>();
     if (!actual.mechanisms().containsAll(wanted.mechanisms())) {
       shortfalls.add("has no password, so its clients cannot authenticate");
@@ -111,7 +115,7 @@ public final class UserProblems {
     for (Access.Acl acl : actual.aclsNotIn(wanted)) {
       String difference = "has the undeclared ACL: " + acl.describe();
       if (acl.isDenied()) {
-        shortfalls.add(difference);
+        denials.add(difference);
       } else {
         excess.add(user, difference);
       }
@@ -125,6 +129,8 @@ public final class UserProblems {
       }
     }
     if (!provisioning.explains(ProvisionerReport.Kind.USER, user)) {
+      Differences denied = provisioning.keepsRestrictions() ? restricted : missing;
+      denials.forEach(difference -> denied.add(user, difference));
       shortfalls.forEach(difference -> missing.add(user, difference));
       compareQuotas(user, wanted, actual);
     }
@@ -132,9 +138,17 @@ public final class UserProblems {
 
   private void compareQuotas(String user, Access wanted, Access actual) {
     if (!wanted.quotas().equals(actual.quotas())) {
-      quotas.add(
-          user,
-          "has " + describeQuotas(actual) + ", but kafka.yaml declares " + describeQuotas(wanted));
+      boolean isTighter = actual.quotas().entrySet().stream()
+          .anyMatch(quota ->
+              quota.getValue() < wanted.quotas().getOrDefault(quota.getKey(), Double.MAX_VALUE));
+      boolean isKept = isTighter
+          && provisioning.keepsRestrictions()
+          && !declared.isRevoked(declared.principalOf(user));
+      (isKept ? restricted : quotas)
+          .add(
+              user,
+              "has " + describeQuotas(actual) + ", but kafka.yaml declares "
+                  + describeQuotas(wanted));
     }
   }
 
