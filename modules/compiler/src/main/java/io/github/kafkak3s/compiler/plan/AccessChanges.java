@@ -8,7 +8,6 @@ import io.github.kafkak3s.compiler.transition.DifferenceKind;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.UserDifference;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +55,7 @@ final class AccessChanges {
       return change(Action.CHANGE, user, List.of(Detail.of("state", "no longer declared absent")));
     }
     boolean isUndeclared = user.kind() == DifferenceKind.UNDECLARED;
-    if (isUndeclared && !isRevokedIfUndeclared(user.name())) {
+    if (isUndeclared && !after.desiredState().isRevokedIfUndeclared(user.name())) {
       return change(
           Action.CHANGE,
           user,
@@ -98,12 +97,6 @@ final class AccessChanges {
       return "gains " + describe(acl) + ", so it can " + CLUSTER_POWERS.get(acl.operation());
     }
     return "gains " + describe(acl);
-  }
-
-  private boolean isRevokedIfUndeclared(String user) {
-    StateFile state = after.desiredState();
-    String principal = state.has(Kind.LOGIN, "mutual-tls") ? "CN=" + user : user;
-    return state.revokesUndeclaredUsers() && !state.isExempt(principal);
   }
 
   private static String describe(Permission acl) {

@@ -100,8 +100,8 @@ public final class UserSpec extends SpecSection<UserSpec> {
       "state",
       ValueTypes.choice(State.values()),
       "the user exists",
-      "Set to `absent` to delete the user's credentials, ACLs and quotas. Removing a user"
-          + " from kafka.yaml does not delete it.");
+      "Set to `absent` to revoke the user's password, ACLs and quotas. Removing a user from"
+          + " kafka.yaml has the same effect only with `provisioner.undeclaredUsers: revoke`.");
 
   private UserSpec(ParsedEntries values) {
     super(values);

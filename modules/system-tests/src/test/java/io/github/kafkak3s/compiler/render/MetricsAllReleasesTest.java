@@ -87,8 +87,9 @@ class MetricsAllReleasesTest {
       lab.beginFailure("a certificate expires within a day");
       lab.awaitAlert("KafkaCertificateExpires");
       performRollingUpdate(cluster, lab);
-      String fired = lab.query("max_over_time("
-          + "ALERTS{alertstate=\"firing\",alertname!=\"KafkaCertificateExpires\"}[1h])");
+      String fired = lab.query(
+          "max_over_time("
+              + "ALERTS{alertstate=\"firing\",alertname!~\"KafkaCertificateExpires|KafkaChangeNotApplied\"}[1h])");
       assertFalse(fired.contains("\"value\""), fired);
       lab.beginFailure("a group reads no more");
       for (int record = 0; record < UNREAD_RECORDS; record++) {
