@@ -3,15 +3,11 @@ package io.github.kafkak3s.core.yaml;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
-import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * A Markdown page, split into its YAML front matter and its body. This class cannot use
@@ -23,7 +19,6 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 public record FrontMatter(Map<String, String> values, String body) {
   private static final String CLOSING_DELIMITER = "\n---\n";
-  private static final Resolver RESOLVER = new Resolver();
 
   /**
    * Splits a page.
@@ -44,21 +39,24 @@ public record FrontMatter(Map<String, String> values, String body) {
     }
   }
 
+  // SnakeYAML's Composer would load java.sql, for which Maven searches all of the plugin's jars.
   private static Map<String, String> parse(String yaml) {
-    LoaderOptions options = new LoaderOptions();
-    ParserImpl parser = new ParserImpl(new StreamReader(yaml), options);
-    if (!(new Composer(parser, RESOLVER, options).getSingleNode() instanceof MappingNode map)) {
+    ParserImpl parser = new ParserImpl(new StreamReader(yaml), new LoaderOptions());
+    while (parser.checkEvent(Event.ID.StreamStart) || parser.checkEvent(Event.ID.DocumentStart)) {
+      parser.getEvent();
+    }
+    if (!parser.getEvent().is(Event.ID.MappingStart)) {
       throw new YAMLException("expected a map");
     }
     Map<String, String> values = new LinkedHashMap<>();
-    for (NodeTuple entry : map.getValue()) {
-      values.put(scalarText(entry.getKeyNode()), scalarText(entry.getValueNode()));
+    while (!parser.checkEvent(Event.ID.MappingEnd)) {
+      values.put(scalarText(parser.getEvent()), scalarText(parser.getEvent()));
     }
     return values;
   }
 
-  private static String scalarText(Node node) {
-    if (node instanceof ScalarNode scalar) {
+  private static String scalarText(Event event) {
+    if (event instanceof ScalarEvent scalar) {
       return scalar.getValue();
     }
     throw new YAMLException("expected a scalar");
