@@ -108,6 +108,11 @@ final class ExtraManifests {
       return;
     }
     String fileName = path.getFileName().toString();
+    if (selection.names().keySet().stream().anyMatch(fileName::equalsIgnoreCase)) {
+      // Modules often use the same names, so billing/k8s/app.yaml becomes billing-k8s-app.yaml.
+      fileName =
+          directory.relativize(path).toString().replace(path.getFileSystem().getSeparator(), "-");
+    }
     // Compare in lower case, because names that differ only in case refer to the same file on
     // Windows and macOS.
     if (!names.add(fileName.toLowerCase(Locale.ROOT))) {
