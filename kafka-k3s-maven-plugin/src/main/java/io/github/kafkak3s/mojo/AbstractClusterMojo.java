@@ -4,7 +4,10 @@ import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
 
 /** Base class with the parameters of the goals that compile kafka.yaml. */
 abstract class AbstractClusterMojo extends AbstractGoalMojo {
@@ -54,6 +57,31 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final CompileStep createCompileStep(MavenModule module, File outputDirectory) {
+    warnAboutMissingRootMarker(module);
     return new CompileStep(module, file, outputDirectory, environment());
+  }
+
+  /**
+   * Explains why a kafka.yaml that the modules share is not found when Maven starts in a module.
+   */
+  private void warnAboutMissingRootMarker(MavenModule module) {
+    if (file == null
+        || file.exists()
+        || !file.toPath().startsWith(module.paths().base())) {
+      return;
+    }
+    Path relative = module.paths().base().relativize(file.toPath());
+    for (MavenProject parent = module.project().getParent();
+        parent != null && parent.getBasedir() != null;
+        parent = parent.getParent()) {
+      Path root = parent.getBasedir().toPath();
+      if (Files.exists(root.resolve(relative)) && !Files.isDirectory(root.resolve(".mvn"))) {
+        getLog()
+            .warn(
+                "%s is in the parent project. For ${maven.multiModuleProjectDirectory} to point there, create the directory %s"
+                    .formatted(relative, root.resolve(".mvn")));
+        return;
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.tasks.KafkaJarsProvider;
 import io.github.kafkak3s.tasks.StartTask;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import java.util.List;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
@@ -49,6 +50,14 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.local.timeout", defaultValue = "120")
   private String localTimeout;
 
+  /**
+   * The denials that tests provoke on purpose, which are not reported. Write each as
+   * {@code user:type:name}, such as {@code shop:topic:orders.*}. The types are {@code topic},
+   * {@code group}, {@code transactional-id} and {@code cluster}.
+   */
+  @Parameter(property = "kafka-k3s.local.expectedDenials")
+  private List<String> expectedDenials = List.of();
+
   /** Skips the {@code start}, {@code stop} and {@code run} goals. */
   @Parameter(property = "kafka-k3s.local.skip", defaultValue = "false")
   boolean skipLocal;
@@ -77,6 +86,13 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   final StartTask createStartTask(MavenModule module) {
     KafkaJarsProvider jars = KafkaJarsResolver.provider(repositorySystem, module, file, null);
     return new StartTask(
-        module.log(), jars, localHeap, localNodes, localPort, localRestart, localTimeout);
+        module.log(),
+        jars,
+        localHeap,
+        localNodes,
+        localPort,
+        localRestart,
+        localTimeout,
+        expectedDenials);
   }
 }

@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
@@ -61,6 +62,14 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
       request.setExecutionListener(
           createBrokerStoppingListener(request.getExecutionListener(), module));
     }
+  }
+
+  /** Returns a check per running cluster, which is true if the cluster has stopped with denials. */
+  static List<BooleanSupplier> denialChecks(Map<Object, Object> context) {
+    return context.values().stream()
+        .filter(BooleanSupplier.class::isInstance)
+        .map(BooleanSupplier.class::cast)
+        .toList();
   }
 
   /** Stops the brokers of all clusters in the module. Returns whether any were running. */

@@ -6,10 +6,11 @@ import io.github.kafkak3s.tasks.TaskFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 
 /**
- * Runs the cluster defined in kafka.yaml on your machine until you press Enter or Ctrl-C. To
- * connect a client, use the settings in {@code target/kafka-k3s/run/client.properties}. All records
- * are deleted when the cluster stops. In a multi-module build, the goal runs in the one module that
- * has a kafka.yaml. It does not require a Maven project if kafka.yaml is in the current directory.
+ * Runs the cluster defined in kafka.yaml on your machine until you press Enter or Ctrl-C. Saved
+ * changes to topics and users are applied at once, and denied requests are reported. To connect a
+ * client, use the files in {@code target/kafka-k3s/run}. Credentials, ports and records are kept
+ * until {@code mvn clean}. In a multi-module build, the goal runs in the one module that has a
+ * kafka.yaml. It does not require a Maven project if kafka.yaml is in the current directory.
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
@@ -23,6 +24,6 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module());
-    new RunTask(createStartTask(module())).run(createCompileStep(module(), null));
+    new RunTask(createStartTask(module()), createCompileStep(module(), null)).run();
   }
 }

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.KafkaYaml;
-import io.github.kafkak3s.tasks.LocalBrokers;
+import io.github.kafkak3s.tasks.StartedCluster;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
@@ -52,6 +53,14 @@ public final class StartMojo extends AbstractLocalMojo {
   @Parameter(property = "maven.test.skip", defaultValue = "false")
   private boolean mavenTestSkip;
 
+  /**
+   * Whether to skip this goal in a module without tests, such as a parent POM. Set it to
+   * {@code false} if another plugin uses the brokers. It has no effect on {@code mvn
+   * kafka-k3s:start}.
+   */
+  @Parameter(property = "kafka-k3s.local.requireTests", defaultValue = "true")
+  private boolean requireTests;
+
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
     MavenModule module = module();
@@ -65,6 +74,14 @@ public final class StartMojo extends AbstractLocalMojo {
         || mavenTestSkip
         || skipTests && !FailsafeFlags.ignoresSkipTests(module.project())) {
       getLog().info("Skipping start: tests are skipped");
+      return;
+    }
+    if (requireTests
+        && !module.isCommandLineInvocation()
+        && !ModuleTests.mayExist(module.project())) {
+      getLog()
+          .info(
+              "Skipping start: this module has no tests. To start the brokers anyway, set requireTests to false");
       return;
     }
     rejectManifestsProperty(module);
@@ -86,30 +103,33 @@ public final class StartMojo extends AbstractLocalMojo {
       reportClusterOfOtherExecution(module);
       return;
     }
-    LocalBrokers brokers = createStartTask(module).start(step, compilation.get(), "local");
+    StartedCluster brokers =
+        createStartTask(module).start(step, compilation.get(), "local", SavedState.temporary());
     kept.register(brokers, subject, module);
     Optional<Path> users = brokers.cluster().userConfigDirectory();
     properties.publishConnectionProperties(brokers.cluster().bootstrapServers(), users);
-    String lost = module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)
-        ? "The argLine on the command line overrides the argLine of this module"
-        : FailsafeFlags.overridesArgLine(module.project())
-            ? "The argLine of maven-failsafe-plugin in the POM does not contain @{argLine}"
-            : "";
-    if (!lost.isEmpty()) {
-      getLog()
-          .warn(lost + ", so tests do not get the system property "
-              + properties.bootstrapServersPropertyName()
-              + ". Read the address from client.properties instead");
-    }
+    warnAboutLostArgLine(module, properties);
     getLog()
         .info("Tests can read the bootstrap servers from the system property "
-            + properties.bootstrapServersPropertyName() + ", or from "
-            + step.paths()
-                .displayPath(module.executionDirectory().resolve("local/client.properties")));
-    users.ifPresent(each -> getLog()
-        .info("The system property " + properties.usersPropertyName()
-            + " names the directory with the client configuration of each user: "
-            + step.paths().displayPath(each) + "/<name>.properties"));
+            + properties.bootstrapServersPropertyName()
+            + (users.isPresent()
+                ? ", and the directory of the users' files from " + properties.usersPropertyName()
+                : ""));
+  }
+
+  private void warnAboutLostArgLine(MavenModule module, TestProperties properties) {
+    String consequence =
+        ", so tests do not get the system property " + properties.bootstrapServersPropertyName()
+            + ". Read the address from client.properties instead";
+    if (module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)) {
+      getLog()
+          .warn(
+              "The argLine on the command line overrides the argLine of this module" + consequence);
+    } else if (FailsafeFlags.overridesArgLine(module.project())) {
+      getLog()
+          .warn("The argLine of maven-failsafe-plugin in the POM does not contain @{argLine}"
+              + consequence);
+    }
   }
 
   /**

@@ -1,27 +1,27 @@
 package io.github.kafkak3s.tasks;
 
+import io.github.kafkak3s.brokers.local.InBrokerProvisioner;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.local.PodSupervisor;
-import io.github.kafkak3s.brokers.local.Provisioner;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Local brokers that run until closed. Pods that exit or are killed by a test are restarted. */
-public final class LocalBrokers implements AutoCloseable {
-  private static final long START_POLL_MILLIS = 100;
+final class LocalBrokers implements AutoCloseable {
+  private static final long START_POLL_MILLIS = 25;
   private static final long POLL_MILLIS = 200;
 
   private final LocalCluster cluster;
   private final ClientFiles files;
+  private final InBrokerProvisioner provisioner;
   private final boolean restarts;
   private final TaskLog log;
   private final PodSupervisor supervisor;
@@ -30,6 +30,7 @@ public final class LocalBrokers implements AutoCloseable {
   private LocalBrokers(LocalCluster cluster, Path directory, boolean shouldRestart, TaskLog log) {
     this.cluster = cluster;
     this.files = new ClientFiles(cluster, directory);
+    this.provisioner = new InBrokerProvisioner(cluster);
     this.restarts = shouldRestart;
     this.log = log;
     this.supervisor = new PodSupervisor(
@@ -63,9 +64,10 @@ public final class LocalBrokers implements AutoCloseable {
     boolean isServing = false;
     try {
       brokers.startPods(timeout);
-      brokers.createTopicsAndUsers(bundle, timeout);
+      brokers.applyTopicsAndUsers(bundle, timeout).forEach(log::info);
       brokers.files.write();
       brokers.thread.start();
+      cluster.markServing();
       isServing = true;
       return brokers;
     } finally {
@@ -98,16 +100,10 @@ public final class LocalBrokers implements AutoCloseable {
     }
   }
 
-  private void createTopicsAndUsers(ManifestModel bundle, Duration timeout)
+  /** Applies a bundle's topics and users, and returns one line for each change. */
+  List<String> applyTopicsAndUsers(ManifestModel bundle, Duration timeout)
       throws LocalException, InterruptedException {
-    Optional<Provisioner> provisioner = Provisioner.start(bundle, cluster);
-    if (provisioner.isPresent()) {
-      long end = System.nanoTime() + timeout.toNanos();
-      while (!provisioner.get().isDone() && System.nanoTime() < end) {
-        Thread.sleep(START_POLL_MILLIS);
-      }
-      provisioner.get().stopAndGetChanges().forEach(log::info);
-    }
+    return provisioner.apply(bundle, timeout);
   }
 
   private String describePodFailure(PodHandle pod) {
@@ -164,7 +160,7 @@ public final class LocalBrokers implements AutoCloseable {
   }
 
   /** Returns the cluster. It is closed automatically if its files are deleted. */
-  public LocalCluster cluster() {
+  LocalCluster cluster() {
     return cluster;
   }
 
@@ -172,6 +168,9 @@ public final class LocalBrokers implements AutoCloseable {
   @Override
   public void close() {
     stopSupervising();
+    if (cluster.writesClassArchive()) {
+      log.info("Saving a class archive, which makes later starts faster");
+    }
     cluster.close();
   }
 

@@ -1,20 +1,39 @@
 package io.github.kafkak3s.tasks;
 
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.compiler.Compilation;
-import java.nio.file.Path;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
+import java.io.IOException;
 import java.util.Optional;
 
-/** Runs local brokers in the foreground until the user stops them. */
-public record RunTask(StartTask starter) {
-  private static final long RESTART_DELAY_MILLIS = 3_000;
+/** Runs local brokers in the foreground, and follows edits, until the user stops the brokers. */
+public final class RunTask {
 
-  public void run(CompileStep step) throws TaskExecutionException, TaskFailureException {
-    Optional<Compilation> compilation = step.compileAndPrintFindings("run");
-    if (compilation.isEmpty()) {
+  static final String DIRECTORY = "run";
+  private static final long RESTART_DELAY_MILLIS = 3_000;
+  private static final long POLL_MILLIS = 300;
+
+  private final StartTask starter;
+  private final CompileStep step;
+  private final SavedState saved = SavedState.persistent();
+  private final SourceWatcher sources;
+  private Compilation compilation;
+  private boolean hasUnprintedDenials;
+
+  public RunTask(StartTask starter, CompileStep step) {
+    this.starter = starter;
+    this.step = step;
+    this.sources = new SourceWatcher(new SourceFiles(step.paths().base(), step.file()));
+  }
+
+  public void run() throws TaskExecutionException, TaskFailureException {
+    Optional<Compilation> initial = step.compileAndPrintFindings("run");
+    if (initial.isEmpty()) {
       return;
     }
+    compilation = initial.get();
     try {
-      while (!runUntilStopped(step, compilation.get())) {
+      while (!runUntilStopped()) {
         // Wait before restarting the brokers, because mvn clean may still be deleting their files.
         Thread.sleep(RESTART_DELAY_MILLIS);
         step.log().info("Restarting the brokers");
@@ -29,20 +48,40 @@ public record RunTask(StartTask starter) {
    * Runs the brokers. Returns true if the user stopped them, or false if {@code mvn clean} deleted
    * their files.
    */
-  private boolean runUntilStopped(CompileStep step, Compilation compilation)
+  private boolean runUntilStopped()
       throws TaskExecutionException, TaskFailureException, InterruptedException {
-    try (LocalBrokers brokers = starter.start(step, compilation, "run")) {
-      Path client = step.module().executionDirectory().resolve("run/client.properties");
+    try (StartedCluster started = starter.start(step, compilation, DIRECTORY, saved)) {
+      LiveEdits edits = new LiveEdits(step, compilation, started);
       step.log()
-          .info(
-              "Clients can connect with the configuration in " + step.paths().displayPath(client));
-      Optional<String> users =
-          brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
-      users.ifPresent(each -> step.log()
-          .info(
-              "Client configuration for each user of kafka.yaml: " + each + "/<name>.properties"));
-      return ForegroundWaiter.awaitUserStop(
-          step.module(), () -> !brokers.cluster().isClosed());
+          .info("Watching " + step.kafkaYamlDisplayPath()
+              + " and its team files. Records are kept until mvn clean");
+      boolean isStopped = ForegroundWaiter.awaitUserStop(step.module(), () -> poll(started, edits));
+      compilation = edits.compilation();
+      return isStopped;
     }
+  }
+
+  /** Prints denials and applies edits. Returns whether the brokers are still running. */
+  private boolean poll(StartedCluster started, LiveEdits edits) {
+    try {
+      Thread.sleep(POLL_MILLIS);
+      // An application's denials come in bursts, so print them after the burst.
+      boolean hasNewDenials = started.denials().collect();
+      if (hasUnprintedDenials && !hasNewDenials) {
+        started.denials().print();
+      }
+      hasUnprintedDenials = hasNewDenials;
+    } catch (IOException e) {
+      step.log().debug("Cannot read a broker's log, perhaps because of mvn clean: " + e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (started.cluster().isClosed()) {
+      return false;
+    }
+    if (sources.poll()) {
+      edits.apply();
+    }
+    return true;
   }
 }

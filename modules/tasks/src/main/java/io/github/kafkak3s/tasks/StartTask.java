@@ -6,11 +6,17 @@ import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
+import io.github.kafkak3s.brokers.local.RejectedStateException;
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import io.github.kafkak3s.operations.denials.ExpectedDenial;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,6 +28,8 @@ import java.util.regex.Pattern;
  * @param heapSize the heap size of each Kafka process, or null for the default
  * @param nodeCount {@code 1} for a single broker, or null for all Kafka nodes
  * @param firstPort the first port, optionally after a host, or null for free ports
+ * @param expectedDenials the denials to leave out of reports, in the format of
+ *     {@link ExpectedDenial}
  */
 public record StartTask(
     TaskLog log,
@@ -30,7 +38,8 @@ public record StartTask(
     String nodeCount,
     String firstPort,
     boolean restartsExitedBrokers,
-    String timeoutSeconds) {
+    String timeoutSeconds,
+    List<String> expectedDenials) {
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
 
@@ -38,14 +47,17 @@ public record StartTask(
    * Starts the single cluster compiled from a kafka.yaml and waits until all brokers are ready.
    *
    * @param directory the working directory, relative to the plugin's build directory
+   * @param saved the credentials, ports and disks to reuse
    */
-  public LocalBrokers start(CompileStep step, Compilation compilation, String directory)
+  public StartedCluster start(
+      CompileStep step, Compilation compilation, String directory, SavedState saved)
       throws TaskExecutionException, TaskFailureException {
     if (nodeCount != null && !nodeCount.equals("1")) {
       throw new TaskFailureException("kafka-k3s.local.nodes: \"" + nodeCount
           + "\" is not supported. Use 1 to start a single broker, or omit the parameter to"
           + " start all Kafka nodes");
     }
+    List<ExpectedDenial> expected = parseExpectedDenials(expectedDenials);
     RunnableCluster cluster = requireSingleCluster(step, compilation);
     Findings changes = new Findings();
     step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
@@ -57,20 +69,15 @@ public record StartTask(
         LocalSettings.Addressing.OWN_PORTS,
         GoalParameters.parseHeapSize("local.heap", heapSize),
         nodeCount != null,
-        parseFixedPorts(firstPort));
+        parseFixedPorts(firstPort),
+        LocalSettings.Purpose.DEVELOPMENT,
+        saved);
     Duration limit = GoalParameters.parseSeconds("local.timeout", timeoutSeconds);
     KafkaJars kafka = jars.resolve(cluster.release(log), log);
     try {
-      LocalCluster local =
-          LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
-      logClusterSummary(cluster, local, kafka.release().version());
-      LocalBrokers brokers = LocalBrokers.start(
-          cluster.bundle(), local, settings.directory(), limit, restartsExitedBrokers, log);
-      local
-          .bootstrapServers()
-          .forEach((listener, all) ->
-              log.info("Bootstrap servers of listener " + listener + ": " + all));
-      return brokers;
+      LocalBrokers brokers = startWithSuitableDisks(cluster, kafka, settings, limit);
+      logClientSettings(step, brokers.cluster(), settings.directory());
+      return new StartedCluster(brokers, step, compilation, cluster.bundle(), expected);
     } catch (LocalException e) {
       TaskFailureException failure = new TaskFailureException(
           "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
@@ -82,6 +89,63 @@ public record StartTask(
       Thread.currentThread().interrupt();
       throw new TaskExecutionException("The start of " + cluster.name() + " was interrupted", e);
     }
+  }
+
+  private LocalBrokers startWithSuitableDisks(
+      RunnableCluster cluster, KafkaJars kafka, LocalSettings settings, Duration limit)
+      throws LocalException, InterruptedException {
+    LocalCluster local = LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
+    logClusterSummary(cluster, local, kafka.release().version());
+    SavedState saved = settings.saved();
+    if (saved.isPersistent()) {
+      log.info(
+          saved.reusesDisks()
+              ? "Reusing the disks of the last run. To start with empty disks, run mvn clean first"
+              : "Starting with empty disks");
+    }
+    try {
+      return LocalBrokers.start(
+          cluster.bundle(), local, settings.directory(), limit, restartsExitedBrokers, log);
+    } catch (RejectedStateException e) {
+      if (!saved.reusesDisks()) {
+        throw e;
+      }
+      log.warn("Deleting the records of the last run. " + e.getMessage());
+      saved.discardDisks();
+      return startWithSuitableDisks(cluster, kafka, settings, limit);
+    }
+  }
+
+  private void logClientSettings(CompileStep step, LocalCluster local, Path directory) {
+    local
+        .bootstrapServers()
+        .forEach(
+            (listener, all) -> log.info("Bootstrap servers of listener " + listener + ": " + all));
+    String client = step.paths().displayPath(directory.resolve(ClientFiles.CLIENT_PROPERTIES_FILE));
+    Optional<String> users = local.userConfigDirectory().map(step.paths()::displayPath);
+    if (users.isPresent()) {
+      log.info(
+          "Connect your application as its own user, with " + users.get() + "/<name>.properties");
+      log.info("For test setup only, " + client + " is a super user that bypasses all permissions");
+    } else {
+      log.info("Clients can connect with the configuration in " + client);
+    }
+  }
+
+  static List<ExpectedDenial> parseExpectedDenials(List<String> texts) throws TaskFailureException {
+    List<ExpectedDenial> expected = new ArrayList<>();
+    for (String item : texts) {
+      // Maven passes null for an empty element.
+      String text = Objects.requireNonNullElse(item, "");
+      Optional<ExpectedDenial> parsed = ExpectedDenial.parse(text);
+      GoalParameters.failUnlessValid(
+          parsed.isPresent(),
+          "local.expectedDenials",
+          text,
+          "is not of the form user:type:name, such as shop:topic:orders.*. The types are topic, group, transactional-id and cluster");
+      expected.add(parsed.orElseThrow());
+    }
+    return expected;
   }
 
   /** Logs the cluster being started and how it differs from the manifests. */
@@ -115,7 +179,7 @@ public record StartTask(
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
   }
 
-  private static RunnableCluster requireSingleCluster(CompileStep step, Compilation compilation)
+  static RunnableCluster requireSingleCluster(CompileStep step, Compilation compilation)
       throws TaskFailureException {
     step.requireSingleEnvironment(compilation);
     List<RunnableCluster> clusters =

@@ -17,7 +17,7 @@ public final class IncludeSpec extends SpecSection<IncludeSpec> {
   /** An item as a map of fields, or as a path alone. */
   static final ValueType<IncludeSpec> TYPE = new PathOrSection();
 
-  static final Field<IncludeSpec, String> PATH = SECTION_TYPE.required(
+  public static final Field<IncludeSpec, String> PATH = SECTION_TYPE.required(
       "path",
       ValueTypes.text(),
       "A path or glob pattern (`*`, `**`, `?`), relative to kafka.yaml and inside the repository.");

@@ -82,6 +82,15 @@ public final class CertificateAuthority {
     return create(kind, TEST_CA, DAY, DAY);
   }
 
+  /**
+   * Creates a CA for local brokers that keep their credentials, with the lifetimes of a cluster's
+   * CA.
+   */
+  public static CertificateAuthority createForDevelopment(KeyType kind)
+      throws GeneralSecurityException {
+    return create(kind, TEST_CA, CA_LIFETIME, CERTIFICATE_LIFETIME);
+  }
+
   /** Creates a CA for a cluster. The CA is valid for 30 years, and its certificates for 10. */
   public static CertificateAuthority createForCluster(String cluster)
       throws GeneralSecurityException {

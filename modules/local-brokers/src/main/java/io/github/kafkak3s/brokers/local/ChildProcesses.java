@@ -68,19 +68,19 @@ final class ChildProcesses implements AutoCloseable {
     }
   }
 
-  /** Returns whether {@link #close} has been called, after which no process can be launched. */
+  /** Returns whether launches are rejected. */
   synchronized boolean isClosed() {
     return isClosed;
   }
 
+  /** Makes every later launch fail, and leaves the running processes alone. */
+  synchronized void rejectLaunches() {
+    isClosed = true;
+  }
+
   @Override
   public void close() {
-    synchronized (this) {
-      if (isClosed) {
-        return;
-      }
-      isClosed = true;
-    }
+    rejectLaunches();
     List<Process> last = List.copyOf(running);
     for (Process process : last) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -25,10 +25,10 @@ import java.util.zip.CheckedOutputStream;
  * A class data sharing (CDS) archive (JEP 350) that cuts the startup CPU time of Kafka JVMs by
  * about a third.
  *
- * <p>A broker writes the archive when it shuts down cleanly, and later runs reuse it. The archive
- * is stored next to the jars in the local Maven repository and is valid for one JDK and one class
- * path. Brokers still work if it is missing or cannot be read or written. This class is safe for
- * concurrent use by threads and processes.
+ * <p>A broker writes the archive when it exits without being killed, and later runs reuse it. The
+ * archive is stored next to the jars in the local Maven repository and is valid for one JDK and one
+ * class path. Brokers still work if it is missing or cannot be read or written. This class is safe
+ * for concurrent use by threads and processes.
  */
 final class ClassArchive {
   private static final String SUFFIX = ".jsa";
@@ -54,13 +54,14 @@ final class ClassArchive {
    * @param jars the class path and the archive directory
    * @param scratch a temporary directory that is deleted after this run
    * @param createIfMissing whether to create an archive if none exists
+   * @param workload distinguishes JVMs that load different classes
    */
-  ClassArchive(KafkaJars jars, Path scratch, boolean createIfMissing) {
+  ClassArchive(KafkaJars jars, Path scratch, boolean createIfMissing, String workload) {
     // Disable the archive if the class path contains a directory, because the JVM can only archive
     // classes from jars and would exit.
     this.directory =
         jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
-    this.key = computeCacheKey(jars.classPath());
+    this.key = computeCacheKey(jars.classPath(), workload);
     this.archive = directory.flatMap(this::findValidArchive);
     this.recorded = scratch.resolve("classes" + SUFFIX);
     this.isRecording =
@@ -71,8 +72,8 @@ final class ClassArchive {
    * Returns a hash of the JDK version and of each jar's path, size and modification time. The hash
    * is part of the archive's file name, so an archive that the JVM would reject is never selected.
    */
-  private static String computeCacheKey(List<Path> classPath) {
-    Checksum sum = new Checksum();
+  private static String computeCacheKey(List<Path> classPath, String workload) {
+    Checksum sum = new Checksum().add(workload);
     for (String property :
         List.of("java.vm.vendor", "java.vm.version", "java.runtime.version", "java.home")) {
       sum.add(System.getProperty(property));

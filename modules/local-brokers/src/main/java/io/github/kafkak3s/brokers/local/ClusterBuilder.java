@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -50,6 +51,12 @@ record ClusterBuilder(
   /** The config properties for the partition counts of the offsets and transaction state topics. */
   private static final List<String> INTERNAL_PARTITION_SETTINGS =
       List.of("offsets.topic.num.partitions", "transaction.state.log.num.partitions");
+
+  /** Settings that only affect the capacity of a Kafka node. The bundle's own values win. */
+  private static final List<Map.Entry<String, String>> DEVELOPMENT_DEFAULTS = List.of(
+      Map.entry("log.cleaner.dedupe.buffer.size", "8388608"),
+      // Each network thread validates the listener's certificate with handshakes of its own.
+      Map.entry("num.network.threads", "1"));
 
   private static final String LOCALHOST = "127.0.0.1";
 
@@ -119,7 +126,7 @@ record ClusterBuilder(
       throws LocalException {
     return switch (settings.addressing()) {
       case OWN_ADDRESSES -> new LoopbackNetwork(nodes, new HostsFile(bundle, cluster));
-      case OWN_PORTS -> new SharedAddressNetwork(settings.ports());
+      case OWN_PORTS -> new SharedAddressNetwork(settings.ports(), settings.saved());
     };
   }
 
@@ -140,6 +147,10 @@ record ClusterBuilder(
       StaticQuorumConversion.apply(servers);
     }
     network.rewriteAddresses(servers);
+    if (settings.isForDevelopment()) {
+      shrinkInternalTopics(servers);
+      applyDevelopmentDefaults(servers);
+    }
     if (settings.usesPerPodAddresses()) {
       shrinkInternalTopics(servers);
       for (KafkaNode node : nodes) {
@@ -197,6 +208,35 @@ record ClusterBuilder(
         }
       }
     }
+  }
+
+  private static void applyDevelopmentDefaults(List<ServerPropertiesBuilder> servers)
+      throws LocalException {
+    for (ServerPropertiesBuilder server : servers) {
+      for (Map.Entry<String, String> setting : DEVELOPMENT_DEFAULTS) {
+        if (server.bundleValue(setting.getKey()).isEmpty()) {
+          server.override(
+              setting.getKey(), setting.getValue(), "for a fast start and little memory");
+        }
+      }
+    }
+  }
+
+  /** Describes the properties of a cluster that cannot change once its disks are formatted. */
+  static String describeDiskLayout(
+      KafkaJars jars, List<KafkaNode> nodes, TestCredentials credentials) {
+    List<String> parts =
+        new ArrayList<>(List.of(jars.release().version(), credentials.describeFormattedUsers()));
+    for (KafkaNode node : nodes) {
+      parts.add("%s id=%s broker=%s controller=%s cluster=%s"
+          .formatted(
+              node.podName(),
+              node.nodeId().orElse(-1),
+              node.isBroker(),
+              node.isController(),
+              node.formatCommand().clusterId().orElse("")));
+    }
+    return String.join("; ", parts);
   }
 
   private List<String> hostsFileLines(KafkaNode node) {

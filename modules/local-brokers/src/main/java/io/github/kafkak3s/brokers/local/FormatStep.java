@@ -37,6 +37,12 @@ record FormatStep(
   static final FormatStep NONE =
       new FormatStep(List.of(), Map.of(), false, Optional.empty(), List.of(), List.of());
 
+  /** Returns the step for a pod whose Kafka process formats the disks itself. */
+  static FormatStep inKafkaProcess(Path properties) {
+    return new FormatStep(
+        List.of(), Map.of(), false, Optional.empty(), List.of(), List.of(properties));
+  }
+
   /** Returns whether the command runs on every pod start, even if the disks are formatted. */
   boolean runsOnEveryStart() {
     return !command.isEmpty() && !isOnlyForEmptyDisks;

@@ -33,8 +33,39 @@ record FormatStepFactory(
   FormatStep create(KafkaNode node, Path file, Map<String, String> environment)
       throws LocalException {
     FormatCommand format = node.formatCommand();
-    if (format.formatter() == FormatCommand.Formatter.NOTHING) {
+    List<String> arguments = storageToolArguments(node, file);
+    if (arguments.isEmpty()) {
       return FormatStep.NONE;
+    }
+    return new FormatStep(
+        java.buildCommandLine(HEAP, hosts, STORAGE_TOOL_CLASS, arguments),
+        environment,
+        !ignoresFormattedDisks(arguments),
+        format.formatter() == FormatCommand.Formatter.IMAGE
+            ? Optional.empty()
+            : formatRefusalMessage(node),
+        emptyDiskCheckCommand(node, file),
+        List.of(file));
+  }
+
+  /** Returns arguments with which the storage tool can run at every start of a pod. */
+  List<String> repeatableArguments(KafkaNode node, Path file) throws LocalException {
+    List<String> arguments = new ArrayList<>(storageToolArguments(node, file));
+    if (!arguments.isEmpty() && !ignoresFormattedDisks(arguments)) {
+      arguments.add("--ignore-formatted");
+    }
+    return arguments;
+  }
+
+  private static boolean ignoresFormattedDisks(List<String> arguments) {
+    return arguments.contains("--ignore-formatted") || arguments.contains("-g");
+  }
+
+  /** Returns the storage tool's arguments, or an empty list if the pod never formats its disks. */
+  private List<String> storageToolArguments(KafkaNode node, Path file) throws LocalException {
+    FormatCommand format = node.formatCommand();
+    if (format.formatter() == FormatCommand.Formatter.NOTHING) {
+      return List.of();
     }
     if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
       throw new LocalException(
@@ -46,16 +77,9 @@ record FormatStepFactory(
         ? credentials.withTestScramUsers(
             node, List.of("--cluster-id=" + clusterId(node), "--config", file.toString()))
         : localFormatArguments(node, file);
-    boolean isForgiving = words.contains("--ignore-formatted") || words.contains("-g");
     List<String> arguments = new ArrayList<>(List.of("format"));
     arguments.addAll(words);
-    return new FormatStep(
-        java.buildCommandLine(HEAP, hosts, STORAGE_TOOL_CLASS, arguments),
-        environment,
-        !isForgiving,
-        isByImage ? Optional.empty() : formatRefusalMessage(node),
-        emptyDiskCheckCommand(node, file),
-        List.of(file));
+    return arguments;
   }
 
   /**

@@ -27,9 +27,10 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
   /**
    * Writes the class path file into a directory and returns a builder that uses the current JDK.
    *
-   * @param createArchive whether to create a CDS archive if none exists
+   * @param isSecured whether the brokers use TLS or SASL, for which they load other classes
    */
-  static JavaCommand of(KafkaJars kafka, Path directory, boolean createArchive) throws IOException {
+  static JavaCommand of(KafkaJars kafka, Path directory, LocalSettings settings, boolean isSecured)
+      throws IOException {
     String path = kafka.classPath().stream()
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
@@ -38,11 +39,12 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
     // Argument Files" in the java man page).
     Files.writeString(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
     Path scratch = Files.createDirectories(directory.resolve("tmp"));
+    // A simulation writes the archive during a rolling restart, which needs per-pod addresses.
+    ClassArchive archive = settings.isForDevelopment()
+        ? new ClassArchive(kafka, scratch, true, "development, secured: " + isSecured)
+        : new ClassArchive(kafka, scratch, settings.usesPerPodAddresses(), "simulation");
     return new JavaCommand(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        file,
-        scratch,
-        new ClassArchive(kafka, scratch, createArchive));
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(), file, scratch, archive);
   }
 
   /**

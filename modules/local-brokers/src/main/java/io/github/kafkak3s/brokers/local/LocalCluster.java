@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,8 +31,11 @@ import java.util.stream.Stream;
  * cluster is closed or when this JVM exits, even if it crashes.
  */
 public final class LocalCluster implements AutoCloseable {
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
   private final RunDirectory directory;
   private final Network network;
+  private final LocalSettings settings;
   private final TestCredentials credentials;
   private final ChildProcesses children = new ChildProcesses();
   private final JavaCommand java;
@@ -48,12 +52,14 @@ public final class LocalCluster implements AutoCloseable {
 
   private Runnable closeAction = () -> {};
   private Optional<Path> users = Optional.empty();
+  private volatile boolean hasServed;
 
   private LocalCluster(
       RunDirectory directory, JavaCommand java, ClusterBuilder builder, List<String> skippedParts)
       throws LocalException, IOException {
     this.directory = directory;
     this.network = builder.network();
+    this.settings = builder.settings();
     this.credentials = builder.credentials();
     this.java = java;
     this.pods = builder.build(java).stream()
@@ -68,6 +74,7 @@ public final class LocalCluster implements AutoCloseable {
             credentials.describeUnsupportedMechanisms())
         .flatMap(List::stream)
         .toList();
+    settings.saved().save();
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
@@ -87,16 +94,18 @@ public final class LocalCluster implements AutoCloseable {
     Deque<Runnable> undo = new ArrayDeque<>(List.of(directory::close));
     try {
       TestCredentials credentials =
-          TestCredentials.of(bundle, nodes, directory.path().resolve("clients"));
+          TestCredentials.of(bundle, nodes, directory.path().resolve("clients"), settings.saved());
       undo.push(credentials::close);
+      settings
+          .saved()
+          .open(directory.path(), ClusterBuilder.describeDiskLayout(jars, nodes, credentials));
       Network network = ClusterBuilder.reserveNetwork(bundle, cluster, nodes, settings);
       undo.push(network::close);
       LocalChanges changes = new LocalChanges(directory.path());
       ClusterBuilder builder = new ClusterBuilder(
           jars, settings, directory.path(), nodes, network, credentials, changes);
-      // Create the class data sharing archive only in a rehearsal (the mode with separate
-      // addresses). Writing it requires a graceful shutdown, which only rehearsals perform.
-      JavaCommand java = JavaCommand.of(jars, directory.path(), settings.usesPerPodAddresses());
+      JavaCommand java =
+          JavaCommand.of(jars, directory.path(), settings, credentials.hasSecuredListener());
       List<String> notRun = ClusterBuilder.describeSkippedParts(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
       undo.clear();
@@ -233,6 +242,12 @@ public final class LocalCluster implements AutoCloseable {
             () -> new LocalException("No broker has a listener where users authenticate with "
                 + authenticationMethod + "."));
     users = Optional.of(credentials.writeUserConfigs(names, listener, servers.get(listener)));
+    try {
+      settings.saved().save();
+    } catch (IOException e) {
+      throw new LocalException(
+          "The credentials cannot be saved in " + directory.path() + ": " + e, e);
+    }
     return authenticationMethod.startsWith("scram-")
         ? List.of(credentials.writePasswordFiles(names).toString(), servers.get(listener))
         : List.of();
@@ -290,17 +305,27 @@ public final class LocalCluster implements AutoCloseable {
     return children.isClosed();
   }
 
-  /** Kills all processes, releases the addresses and deletes the disks. Logs are kept. */
+  /**
+   * Kills all processes, releases the addresses and deletes the disks, unless they are saved. Logs
+   * are kept.
+   */
   @Override
   public synchronized void close() {
     if (children.isClosed()) {
       return;
     }
+    children.rejectLaunches();
+    if (settings.isForDevelopment() && directory.isOwned()) {
+      stopDevelopmentPods();
+    }
     children.close();
     network.close();
     if (directory.isOwned()) {
       closeAction.run();
-      deleteDisksAndCredentials();
+      if (!settings.saved().isPersistent()) {
+        deleteDisks();
+      }
+      deleteTemporaryFiles();
     } else {
       directory.deleteLeftovers();
     }
@@ -312,7 +337,32 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private void deleteDisksAndCredentials() {
+  private void stopDevelopmentPods() {
+    if (settings.saved().isPersistent()) {
+      // After a kill, the next start would have to wait until the old broker sessions expire.
+      pods.stream().filter(pod -> pod.plan().isBroker()).forEach(LocalPod::terminate);
+      long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+      pods.stream()
+          .filter(pod -> pod.plan().isBroker())
+          .forEach(pod -> pod.awaitExit(Duration.ofNanos(end - System.nanoTime())));
+    }
+    pods.stream().filter(pod -> !pod.isRecordingClasses()).forEach(LocalPod::kill);
+    if (hasServed) {
+      pods.stream().filter(LocalPod::isRecordingClasses).forEach(LocalPod::haltAndSaveClassArchive);
+    }
+  }
+
+  /** Records that the start is complete, so that the loaded classes are worth archiving. */
+  public void markServing() {
+    hasServed = true;
+  }
+
+  /** Returns whether {@link #close} takes a few seconds longer, to write the class archive. */
+  public boolean writesClassArchive() {
+    return hasServed && !isClosed() && pods.stream().anyMatch(LocalPod::isRecordingClasses);
+  }
+
+  private void deleteDisks() {
     for (LocalPod pod : pods) {
       try {
         pod.wipeDisks();
@@ -321,6 +371,9 @@ public final class LocalCluster implements AutoCloseable {
         // process.
       }
     }
+  }
+
+  private void deleteTemporaryFiles() {
     try {
       RunDirectory.deleteRecursively(java.tempDirectory());
       for (String listener : bootstrapServers().keySet()) {

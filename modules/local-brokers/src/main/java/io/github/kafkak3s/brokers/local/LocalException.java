@@ -4,7 +4,7 @@ package io.github.kafkak3s.brokers.local;
  * Thrown when brokers cannot run locally as configured. The message describes the problem and a
  * fix.
  */
-public final class LocalException extends Exception {
+public class LocalException extends Exception {
   private static final long serialVersionUID = 1;
 
   public LocalException(String message) {

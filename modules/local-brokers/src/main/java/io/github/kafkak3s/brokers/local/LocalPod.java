@@ -4,16 +4,19 @@ import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -22,8 +25,10 @@ import java.util.stream.Stream;
  * {@link PodSupervisor} restarts pods that exit.
  */
 public final class LocalPod implements PodHandle {
-  /** The exit code after SIGTERM (128 + 15). */
-  private static final int SIGTERM_EXIT_CODE = 143;
+  /** The exit codes after SIGINT or the end of standard input, and after SIGTERM. */
+  private static final Set<Integer> ORDERLY_EXIT_CODES = Set.of(130, 143);
+
+  private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(1);
 
   /** Exit codes of this value or higher indicate a signal rather than an application error. */
   private static final int MIN_SIGNAL_EXIT_CODE = 128;
@@ -39,7 +44,7 @@ public final class LocalPod implements PodHandle {
   private final ClassArchive archive;
   private volatile Process process;
   private boolean wasFormatted;
-  private boolean isRecording;
+  private volatile boolean isRecording;
 
   /** The result of {@link #readFormatInputs} after the last successful format step. */
   private List<String> lastFormatInputs = List.of();
@@ -97,11 +102,11 @@ public final class LocalPod implements PodHandle {
   }
 
   /**
-   * Saves the class data sharing archive if the process exited on SIGTERM. A process that was
-   * killed may have left an incomplete archive.
+   * Saves the class data sharing archive if the process exited in an orderly way. A process that
+   * was killed may have left an incomplete archive.
    */
   private void saveClassArchive() {
-    if (isRecording && exitCode().filter(code -> code == SIGTERM_EXIT_CODE).isPresent()) {
+    if (isRecording && exitCode().filter(ORDERLY_EXIT_CODES::contains).isPresent()) {
       archive.saveRecordedArchive();
     }
     isRecording = false;
@@ -199,11 +204,49 @@ public final class LocalPod implements PodHandle {
     Process current = process;
     if (current != null) {
       current.destroyForcibly();
+      awaitExit(Duration.ofSeconds(KILL_SECONDS));
+    }
+  }
+
+  void awaitExit(Duration timeout) {
+    Process current = process;
+    if (current != null) {
       current
           .onExit()
-          .completeOnTimeout(current, KILL_SECONDS, TimeUnit.SECONDS)
+          .completeOnTimeout(current, timeout.toNanos(), TimeUnit.NANOSECONDS)
           .join();
     }
+  }
+
+  /**
+   * Sends a request in the format of
+   * {@link io.github.kafkak3s.brokers.local.child.DevelopmentKafka}.
+   */
+  void send(List<String> request) throws IOException {
+    DataOutputStream out = new DataOutputStream(process.getOutputStream());
+    out.writeInt(request.size());
+    for (String text : request) {
+      out.writeUTF(text);
+    }
+    out.flush();
+  }
+
+  boolean isRecordingClasses() {
+    return isRecording && process != null;
+  }
+
+  /**
+   * Closes standard input, upon which the JVM writes the archive and exits without a shutdown of
+   * Kafka.
+   */
+  void haltAndSaveClassArchive() {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException e) {
+      // The process has already exited.
+    }
+    awaitExit(ARCHIVE_TIMEOUT);
+    saveClassArchive();
   }
 
   @Override

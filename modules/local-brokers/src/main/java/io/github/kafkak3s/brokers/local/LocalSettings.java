@@ -18,7 +18,20 @@ public record LocalSettings(
     Addressing addressing,
     Optional<String> heap,
     boolean singleNode,
-    Optional<FixedPorts> ports) {
+    Optional<FixedPorts> ports,
+    Purpose purpose,
+    SavedState saved) {
+
+  /** Creates settings for a simulation that leaves nothing behind. */
+  public LocalSettings(
+      Path directory,
+      Addressing addressing,
+      Optional<String> heap,
+      boolean singleNode,
+      Optional<FixedPorts> ports) {
+    this(
+        directory, addressing, heap, singleNode, ports, Purpose.SIMULATION, SavedState.temporary());
+  }
   /** Creates settings that use any free ports. */
   public LocalSettings(Path directory, Addressing addressing, Optional<String> heap, boolean fold) {
     this(directory, addressing, heap, fold, Optional.empty());
@@ -31,6 +44,18 @@ public record LocalSettings(
    * @param first the first port of the range
    */
   public record FixedPorts(String host, int first) {}
+
+  /** Whether a cluster tests its own manifests, or serves an application. */
+  public enum Purpose {
+    /** Pods start as in Kubernetes, with a separate format step and the readiness agent. */
+    SIMULATION,
+    /** Pods start as fast as possible, each in a single JVM that can also run the provisioner. */
+    DEVELOPMENT
+  }
+
+  boolean isForDevelopment() {
+    return purpose == Purpose.DEVELOPMENT;
+  }
 
   /** How Kafka nodes are addressed when they share one machine. */
   public enum Addressing {

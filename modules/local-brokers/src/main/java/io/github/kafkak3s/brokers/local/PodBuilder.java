@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.brokers.local.child.DevelopmentKafka;
 import io.github.kafkak3s.brokers.local.child.ObservedKafka;
 import io.github.kafkak3s.brokers.local.secure.TestCredentials;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -143,10 +145,20 @@ final class PodBuilder {
     Map<String, String> environment = variables.variablesReferencedBy(text);
     List<String> options = new JvmOptions(node, variables, paths, replacements)
         .build(settings, Files.createDirectories(directory.resolve("logs")), logging);
-    FormatStep format =
-        new FormatStepFactory(java, hosts, credentials, settings).create(node, file, environment);
-    recordFormatChanges(format);
+    FormatStepFactory formats = new FormatStepFactory(java, hosts, credentials, settings);
     Optional<Path> readiness = readinessFile();
+    FormatStep format;
+    List<String> command;
+    if (settings.isForDevelopment()) {
+      List<String> arguments = new ArrayList<>(List.of(file.toString()));
+      arguments.addAll(formats.repeatableArguments(node, file));
+      format = FormatStep.inKafkaProcess(file);
+      command = java.buildCommandLine(options, hosts, DevelopmentKafka.class.getName(), arguments);
+    } else {
+      format = formats.create(node, file, environment);
+      command = kafkaCommandLine(java, options, hosts, file, readiness);
+    }
+    recordFormatChanges(format);
     return new PodPlan(
         node,
         server.isBroker(),
@@ -154,7 +166,7 @@ final class PodBuilder {
         directory,
         disks,
         format,
-        kafkaCommandLine(java, options, hosts, file, readiness),
+        command,
         environment,
         endpoints(network),
         probedPort(),
@@ -190,7 +202,7 @@ final class PodBuilder {
         .orElse("/tmp/kafka-logs");
     List<Path> logs = Arrays.stream(given.split(","))
         .filter(path -> !path.isBlank())
-        .map(path -> paths.toLocalPath(path.strip()))
+        .map(path -> settings.saved().locateDisk(paths.toLocalPath(path.strip())))
         .toList();
     List<String> here = logs.stream().map(Path::toString).toList();
     if (here.stream().anyMatch(path -> path.contains(","))) {
@@ -202,7 +214,7 @@ final class PodBuilder {
     Set<Path> disks = new LinkedHashSet<>(logs);
     Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
-      Path local = paths.toLocalPath(metadata.get().strip());
+      Path local = settings.saved().locateDisk(paths.toLocalPath(metadata.get().strip()));
       disks.add(local);
       server.override("metadata.log.dir", local.toString(), LOG_DIRS_REASON);
     }
@@ -257,7 +269,7 @@ final class PodBuilder {
    * emulated by a TCP check.
    */
   private Optional<Path> readinessFile() {
-    return InSyncProbe.isUsedBy(node)
+    return InSyncProbe.isUsedBy(node) && !settings.isForDevelopment()
         ? Optional.of(directory.resolve("readiness"))
         : Optional.empty();
   }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -66,9 +67,20 @@ public final class Provisioner {
     LocalPod first = cluster.pods().get(0);
     int brokers =
         (int) cluster.pods().stream().filter(pod -> pod.plan().isBroker()).count();
-    Path file = first.log().resolveSibling(StateFile.KEY);
+    List<String> arguments = writeInputs(adaptStateToLocalCluster(state, brokers), cluster);
+    return new Provisioner(cluster.startChild(
+        MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));
+  }
+
+  /**
+   * Writes the state file and the credentials of its users, and returns the provisioner's
+   * arguments.
+   */
+  static List<String> writeInputs(String stateText, LocalCluster cluster) throws LocalException {
+    StateFile state = StateFile.parse(stateText);
+    Path file = cluster.pods().get(0).log().resolveSibling(StateFile.KEY);
     try {
-      Files.writeString(file, adaptStateToLocalCluster(state, brokers));
+      Files.writeString(file, stateText);
     } catch (IOException e) {
       throw new LocalException(
           "The topics and users of kafka.yaml cannot be written to " + file + ": " + e, e);
@@ -83,8 +95,7 @@ public final class Provisioner {
       arguments.addAll(
           cluster.createUserCredentials(users, state.lines(Kind.LOGIN).get(0).name()));
     }
-    return new Provisioner(cluster.startChild(
-        MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));
+    return arguments;
   }
 
   /** Returns the text of the provisioner's state file for a local cluster. */
@@ -124,12 +135,23 @@ public final class Provisioner {
   public List<String> stopAndGetChanges() throws LocalException {
     boolean isDone = isDone();
     process.destroyForcibly();
-    List<String> said = lines.join();
-    if (!isDone || process.exitValue() != 0) {
-      throw new LocalException("The topics and users of kafka.yaml were not applied"
-          + (isDone ? "" : " in time") + (said.isEmpty() ? "" : ": " + String.join(" ", said)));
+    return changesOf(
+        isDone ? OptionalInt.of(process.exitValue()) : OptionalInt.empty(), lines.join());
+  }
+
+  /**
+   * Interprets the provisioner's output. The exit code is empty if the provisioner did not finish.
+   */
+  static List<String> changesOf(OptionalInt exitCode, List<String> output) throws LocalException {
+    String message = "The topics and users of kafka.yaml were not applied";
+    String reason = output.isEmpty() ? "" : ": " + String.join(" ", output);
+    if (exitCode.isEmpty()) {
+      throw new LocalException(message + " in time" + reason);
     }
-    return said.subList(0, said.size() - 1);
+    if (exitCode.getAsInt() != 0) {
+      throw new RejectedStateException(message + reason);
+    }
+    return output.subList(0, output.size() - 1);
   }
 
   private static List<String> readOutputLines(Process process) {

@@ -62,7 +62,7 @@ public final class RunDirectory implements AutoCloseable {
 
   /**
    * Takes ownership of a directory and deletes the files of earlier runs, including the
-   * subdirectories of a multi-cluster run.
+   * subdirectories of a multi-cluster run. A {@link SavedState} is kept.
    *
    * @throws LocalException if the directory contains unrelated files or is used by another run
    */
@@ -153,7 +153,9 @@ public final class RunDirectory implements AutoCloseable {
   private static void deleteContents(Path path) throws IOException, LocalException {
     List<Path> entries;
     try (Stream<Path> listed = Files.list(path)) {
-      entries = listed.filter(entry -> !entry.endsWith(MARKER_FILE)).toList();
+      entries = listed
+          .filter(entry -> !entry.endsWith(MARKER_FILE) && !entry.endsWith(SavedState.DIRECTORY))
+          .toList();
     }
     for (Path entry : entries) {
       if (Files.isRegularFile(entry.resolve(MARKER_FILE), LinkOption.NOFOLLOW_LINKS)

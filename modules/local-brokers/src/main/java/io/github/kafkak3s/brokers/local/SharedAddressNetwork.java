@@ -35,6 +35,7 @@ final class SharedAddressNetwork implements Network {
   private static final int FIRST_PORT = 20_480;
   private static final int PORTS_PER_BLOCK = 128;
   private static final int PORT_BLOCK_COUNT = 90;
+  private static final String BLOCK_KEY = "ports.block";
 
   private final Optional<FixedPorts> fixed;
   private final String host;
@@ -45,14 +46,15 @@ final class SharedAddressNetwork implements Network {
   private int last;
 
   /**
-   * Reserves a free block of ports. The search starts at a block chosen by process ID, so that
-   * concurrent runs rarely compete for the same block.
+   * Reserves a free block of ports. The search starts at the saved block, or else at a block chosen
+   * by process ID, so that concurrent runs rarely compete for the same block.
    */
-  SharedAddressNetwork(Optional<FixedPorts> fixed) throws LocalException {
+  SharedAddressNetwork(Optional<FixedPorts> fixed, SavedState saved) throws LocalException {
     this.fixed = fixed;
     this.host = fixed.map(FixedPorts::host).orElse(LOCALHOST);
     this.address = resolveLocalAddress(host);
-    int start = (int) (ProcessHandle.current().pid() % PORT_BLOCK_COUNT);
+    int start = saved.get(BLOCK_KEY).map(Integer::parseInt).orElse((int)
+        (ProcessHandle.current().pid() % PORT_BLOCK_COUNT));
     this.claim = IntStream.range(start, start + PORT_BLOCK_COUNT)
         .mapToObj(block -> LoopbackAddresses.tryBind(
             address, FIRST_PORT + block % PORT_BLOCK_COUNT * PORTS_PER_BLOCK))
@@ -62,6 +64,7 @@ final class SharedAddressNetwork implements Network {
             + (FIRST_PORT + PORT_BLOCK_COUNT * PORTS_PER_BLOCK) + " of " + address
             + " is free. Stop the processes that use these ports."));
     this.last = claim.getLocalPort();
+    saved.put(BLOCK_KEY, Integer.toString((last - FIRST_PORT) / PORTS_PER_BLOCK));
   }
 
   /** Resolves a host name and checks that the address belongs to this machine. */

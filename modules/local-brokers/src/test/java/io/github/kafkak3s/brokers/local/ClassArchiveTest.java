@@ -63,7 +63,7 @@ class ClassArchiveTest {
   private ClassArchive archive(boolean createIfMissing) {
     KafkaJars jars =
         new KafkaJars(KafkaReleases.find("4.3.1").orElseThrow(), List.of(), jar, Optional.of(kept));
-    return new ClassArchive(jars, scratch, createIfMissing);
+    return new ClassArchive(jars, scratch, createIfMissing, "test");
   }
 
   /** Runs the program and returns the JVM's log line that shows where its class was loaded from. */

@@ -83,7 +83,7 @@ class LocalPodTest {
   }
 
   private ClassArchive disabledClassArchive() throws Exception {
-    return new ClassArchive(LocalBundles.jars("4.3.1"), directory, false);
+    return new ClassArchive(LocalBundles.jars("4.3.1"), directory, false, "test");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local.secure;
 
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.Passwords;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
@@ -19,7 +20,10 @@ import javax.security.auth.x500.X500Principal;
 
 /** Writes config files for test clients, including clients that the brokers must reject. */
 record ClientConfigWriter(
-    CertificateAuthority authority, UnaryOperator<String> passwords, SecretFiles files) {
+    CertificateAuthority authority,
+    UnaryOperator<String> passwords,
+    SecretFiles files,
+    SavedState saved) {
   Path writeValidClientConfig(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     return writeClientConfig(listener, user, user, bootstrap, authority, passwords.apply(user));
@@ -96,7 +100,7 @@ record ClientConfigWriter(
           .findSubjectContaining(user)
           .orElse(new X500Principal("CN=" + user));
       options.putAll(TlsIdentity.truststoreProperties(authority.certificate()));
-      options.putAll(issuer.issue(subject, List.of(), List.of()).keystoreProperties());
+      options.putAll(keystoreProperties(issuer, subject));
     }
     if (listener.isSasl()) {
       String mechanism = listener.supportedMechanisms().get(0);
@@ -106,5 +110,18 @@ record ClientConfigWriter(
           new JaasUsers(Optional.of(user), List.of()).toJaasConfig(mechanism, each -> password));
     }
     return options;
+  }
+
+  /** Returns the settings for a client certificate, which is issued once per CA and subject. */
+  private Map<String, String> keystoreProperties(CertificateAuthority issuer, X500Principal subject)
+      throws GeneralSecurityException {
+    String key = "client." + issuer.certificate().getSerialNumber() + "." + subject.getName();
+    if (saved.get(key).isEmpty()) {
+      saved.put(
+          key,
+          PropertiesText.serialize(
+              issuer.issue(subject, List.of(), List.of()).keystoreProperties()));
+    }
+    return PropertiesText.parse(saved.get(key).orElseThrow()).toMap();
   }
 }

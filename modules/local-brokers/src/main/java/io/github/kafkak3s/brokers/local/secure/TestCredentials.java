@@ -4,6 +4,7 @@ import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.local.LocalChanges;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.RunDirectory;
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.CertificateAuthority.KeyType;
 import io.github.kafkak3s.core.certificates.Passwords;
@@ -69,10 +70,13 @@ public final class TestCredentials implements AutoCloseable {
   private final SecretFiles userFiles;
   private final SecretFiles passwordFiles;
   private final LocalChanges replacements;
+  private final SavedState saved;
   private CertificateAuthority authority;
 
-  private TestCredentials(ManifestModel bundle, List<KafkaNode> nodes, Path directory) {
+  private TestCredentials(
+      ManifestModel bundle, List<KafkaNode> nodes, Path directory, SavedState saved) {
     this.nodes = nodes;
+    this.saved = saved;
     this.clientFiles = new SecretFiles(directory);
     this.userFiles = new SecretFiles(directory.resolveSibling("users"));
     this.passwordFiles = new SecretFiles(directory.resolveSibling("passwords"));
@@ -91,7 +95,14 @@ public final class TestCredentials implements AutoCloseable {
    */
   public static TestCredentials of(ManifestModel bundle, List<KafkaNode> nodes, Path directory)
       throws LocalException {
-    TestCredentials credentials = new TestCredentials(bundle, nodes, directory);
+    return of(bundle, nodes, directory, SavedState.temporary());
+  }
+
+  /** Like {@link #of(ManifestModel, List, Path)}, but reuses and extends saved credentials. */
+  public static TestCredentials of(
+      ManifestModel bundle, List<KafkaNode> nodes, Path directory, SavedState saved)
+      throws LocalException {
+    TestCredentials credentials = new TestCredentials(bundle, nodes, directory, saved);
     for (KafkaNode node : nodes) {
       for (ListenerSecurity listener : ListenerSecurity.listenersOf(node)) {
         rejectUnsupportedSecurity(node, listener);
@@ -143,6 +154,15 @@ public final class TestCredentials implements AutoCloseable {
     return findClientListener(listener)
         .filter(each -> each.isTls() || each.isSasl())
         .isPresent();
+  }
+
+  public boolean hasSecuredListener() {
+    return forClients.keySet().stream().anyMatch(this::isSecured);
+  }
+
+  /** Describes the SCRAM users that are written to the disks when they are formatted. */
+  public String describeFormattedUsers() {
+    return scram.describeAddedUsers();
   }
 
   public boolean authenticatesClients(String listener) {
@@ -237,15 +257,34 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   private String password(String user) {
-    return passwords.computeIfAbsent(user, key -> Passwords.random());
+    String key = "password." + user;
+    String password = saved.get(key).orElseGet(Passwords::random);
+    saved.put(key, password);
+    passwords.put(user, password);
+    return password;
   }
 
   private CertificateAuthority certificateAuthority() throws GeneralSecurityException {
     if (authority == null) {
-      authority = CertificateAuthority.createForTests(
-          nodes.stream().anyMatch(TestCredentials::needsRsa) ? KeyType.RSA : KeyType.EC);
+      KeyType type = nodes.stream().anyMatch(TestCredentials::needsRsa) ? KeyType.RSA : KeyType.EC;
+      authority = saved.isPersistent()
+          ? loadOrCreateAuthority(type)
+          : CertificateAuthority.createForTests(type);
     }
     return authority;
+  }
+
+  private CertificateAuthority loadOrCreateAuthority(KeyType type) throws GeneralSecurityException {
+    String certificate = "ca." + type + ".certificate";
+    String key = "ca." + type + ".key";
+    if (saved.get(key).isPresent()) {
+      return CertificateAuthority.fromPem(
+          saved.get(certificate).orElseThrow(), saved.get(key).orElseThrow());
+    }
+    CertificateAuthority created = CertificateAuthority.createForDevelopment(type);
+    saved.put(certificate, created.identity().chainPem());
+    saved.put(key, created.identity().keyPem(Optional.empty()));
+    return created;
   }
 
   /**
@@ -275,8 +314,8 @@ public final class TestCredentials implements AutoCloseable {
         node.podName(),
         "certificate",
         "",
-        (name.isEmpty() ? "no subject" : "subject " + name)
-            + ", names and addresses of the pod, valid for a day",
+        (name.isEmpty() ? "no subject" : "subject " + name) + ", names and addresses of the pod"
+            + (saved.isPersistent() ? "" : ", valid for a day"),
         subject.reason());
     return certificateAuthority().issue(subject.name(), names, addresses);
   }
@@ -456,7 +495,7 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   private ClientConfigWriter clientConfigWriter(SecretFiles files) throws GeneralSecurityException {
-    return new ClientConfigWriter(certificateAuthority(), this::password, files);
+    return new ClientConfigWriter(certificateAuthority(), this::password, files, saved);
   }
 
   /** Returns the differences from the bundle, without secrets. */
@@ -471,7 +510,7 @@ public final class TestCredentials implements AutoCloseable {
         RunDirectory.deleteRecursively(files.path());
       } catch (IOException e) {
         // Ignore the failure: leftover files are readable only by their owner, and no broker
-        // accepts the credentials any more.
+        // is running.
       }
     }
   }

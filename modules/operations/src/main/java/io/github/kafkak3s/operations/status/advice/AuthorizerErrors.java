@@ -1,103 +1,21 @@
 package io.github.kafkak3s.operations.status.advice;
 
+import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/**
- * The lines of {@code kafka.authorizer.logger}. A certificate principal starts with {@code CN=}.
- */
+/** The lines of {@code kafka.authorizer.logger}. */
 public final class AuthorizerErrors {
+
+  private static final String UNWANTED_REQUEST_HELP =
+      "if the client should not send this request, correct the client";
 
   public static final ErrorTable<Advice> TABLE = new ErrorTable<>(List.of(
       KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied operation = (\\S+) .* resource ="
-              + " (\\w+):\\w+:(.+) for request.*permissionType=DENY",
-          (advice, match) -> Problem.error(
-                  "An ACL denies user \"" + match.group(1) + "\" the operation " + match.group(2)
-                      + " on " + match.group(3) + " \"" + match.group(4) + "\"")
-              .withHelp(
-                  "if the client should not send this request, correct the client",
-                  "to allow the request, "
-                      + advice.edit(
-                          "remove the entry with \"type: deny\" from users." + match.group(1)
-                              + ".acls",
-                          "remove the ACL with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied .* resource = Group:\\w+:(.+) for request",
-          (advice, match) -> Problem.error("No ACL allows user \"" + match.group(1)
-                  + "\" to use the group \"" + match.group(2) + "\"")
-              .withHelp(
-                  "check that the client's group.id is right",
-                  "to grant the access, "
-                      + advice.edit(
-                          "add \"" + match.group(2) + "\" to users." + match.group(1) + ".groups",
-                          "allow the group with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied .* resource ="
-              + " TransactionalId:\\w+:(.+) for request",
-          (advice, match) -> Problem.error("No ACL allows user \"" + match.group(1)
-                  + "\" to use the transactional id \"" + match.group(2) + "\"")
-              .withHelp(
-                  "check that the client's transactional.id is right",
-                  "to grant the access, "
-                      + advice.edit(
-                          "add \"" + match.group(2) + "\" to users." + match.group(1)
-                              + ".transactions",
-                          "allow the id with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied operation = WRITE .* resource ="
-              + " Topic:\\w+:(.+) for request",
-          (advice, match) -> Problem.error("No ACL allows user \"" + match.group(1)
-                  + "\" to write to the topic \"" + match.group(2) + "\"")
-              .withHelp(
-                  "check that the client uses the right topic name",
-                  "to grant the access, "
-                      + advice.edit(
-                          "add \"" + match.group(2) + "\" to users." + match.group(1) + ".writes",
-                          "allow the topic with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied operation = READ .* resource ="
-              + " Topic:\\w+:(.+) for request",
-          (advice, match) -> Problem.error("No ACL allows user \"" + match.group(1)
-                  + "\" to read the topic \"" + match.group(2) + "\"")
-              .withHelp(
-                  "check that the client uses the right topic name",
-                  "to grant the access, "
-                      + advice.edit(
-                          "add \"" + match.group(2) + "\" to users." + match.group(1) + ".reads",
-                          "allow the topic with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      // Both producers and consumers request topic metadata first.
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied operation = DESCRIBE .* resource ="
-              + " Topic:\\w+:(.+) for request",
-          (advice, match) -> Problem.error("No ACL allows user \"" + match.group(1)
-                  + "\" to access the topic \"" + match.group(2) + "\"")
-              .withHelp(
-                  "check that the client uses the right topic name",
-                  "to grant the access, "
-                      + advice.edit(
-                          "add \"" + match.group(2) + "\" to users." + match.group(1)
-                              + ".reads or users." + match.group(1) + ".writes",
-                          "allow the topic with kafka-acls"))
-              .withTraits(Trait.EDITS_MANIFESTS)),
-      KnownError.of(
-          "Principal = User:(?:CN=)?(.+) is Denied operation = (\\S+) .* resource ="
-              + " (\\w+):\\w+:(.+) for request",
-          (advice, match) -> Problem.error(
-                  "No ACL allows user \"" + match.group(1) + "\" to perform the operation "
-                      + match.group(2) + " on " + match.group(3) + " \"" + match.group(4) + "\"")
-              .withHelp(
-                  "if the client should not send this request, correct the client",
-                  "to allow the request, "
-                      + advice.edit(
-                          "add the operation to users." + match.group(1) + ".acls",
-                          "allow the operation with kafka-acls"))
+          DeniedRequest.LOG_LINE.pattern(),
+          (advice, match) -> explain(DeniedRequest.fromGroups(match::group), advice)
               .withTraits(Trait.EDITS_MANIFESTS)),
       KnownError.of(
           "",
@@ -105,4 +23,48 @@ public final class AuthorizerErrors {
               .withHelp("correct the client, or allow the operation with kafka-acls"))));
 
   private AuthorizerErrors() {}
+
+  private static Problem explain(DeniedRequest request, Advice advice) {
+    String acls = "users." + request.user() + ".acls";
+    if (request.isExplicit()) {
+      return Problem.error("An ACL denies user \"%s\" the operation %s on %s \"%s\""
+              .formatted(
+                  request.user(), request.operation(), request.resourceType(), request.name()))
+          .withHelp(
+              UNWANTED_REQUEST_HELP,
+              "to allow the request, "
+                  + advice.edit(
+                      "remove the entry with \"type: deny\" from " + acls,
+                      "remove the ACL with kafka-acls"));
+    }
+    Problem problem =
+        Problem.error("No ACL allows user \"" + request.user() + "\" to " + request.action());
+    return switch (request.need()) {
+      case GROUP ->
+        problem.withHelp(
+            "check that the client's group.id is right", grantHelp(request, "group", advice));
+      case TRANSACTION ->
+        problem.withHelp(
+            "check that the client's transactional.id is right", grantHelp(request, "id", advice));
+      case READ, WRITE, READ_OR_WRITE ->
+        problem.withHelp(
+            "check that the client uses the right topic name", grantHelp(request, "topic", advice));
+      case OTHER ->
+        problem.withHelp(
+            UNWANTED_REQUEST_HELP,
+            "to allow the request, "
+                + advice.edit(
+                    "add the operation to " + acls, "allow the operation with kafka-acls"));
+    };
+  }
+
+  private static String grantHelp(DeniedRequest request, String resource, Advice advice) {
+    String fields = request.need().fields().stream()
+        .map(field -> "users." + request.user() + "." + field)
+        .collect(Collectors.joining(" or "));
+    return "to grant the access, "
+        + advice.edit(
+            "add \"" + request.name() + "\" to " + fields,
+            "allow the " + resource + " with kafka-acls");
+  }
 }

@@ -1,0 +1,38 @@
+package io.github.kafkak3s.brokers.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.core.kafka.DeniedRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DenialLogTest {
+
+  private static String line(String topic) {
+    return "INFO Principal = User:shop is Denied operation = READ from host = 127.0.0.1 on resource = Topic:LITERAL:"
+        + topic + " for request = Fetch\n";
+  }
+
+  private static List<String> appendAndRead(DenialLog log, Path file, String text)
+      throws IOException {
+    Files.writeString(file, text, StandardOpenOption.APPEND);
+    return log.readNew().stream().map(DeniedRequest::name).toList();
+  }
+
+  @Test
+  void readsEachNewCompleteLineOnce(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("kafka.log"), line("earlier"));
+    DenialLog log = new DenialLog(List.of(file));
+    assertEquals(List.of("a"), appendAndRead(log, file, line("a") + line("b").substring(0, 40)));
+    assertEquals(List.of("b"), appendAndRead(log, file, line("b").substring(40)));
+    assertEquals(
+        List.of("c", "d"),
+        appendAndRead(log, file, line("c").repeat(5_000) + "x".repeat(600_000) + "\n" + line("d")));
+    assertEquals(List.of(), appendAndRead(log, file, ""));
+  }
+}

@@ -1,0 +1,162 @@
+package io.github.kafkak3s.operations.denials;
+
+import io.github.kafkak3s.compiler.TeamLimits;
+import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.spec.IncludeSpec;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Collects additions to kafka.yaml and the team files, as one YAML fragment per file. */
+final class SuggestedEdits {
+
+  private static final int MAX_LINE_LENGTH = 160;
+
+  /** A key of a fragment, with either a value or nested keys. */
+  private static final class Key {
+    private final Map<String, Key> children = new LinkedHashMap<>();
+    private final Set<Object> items = new LinkedHashSet<>();
+  }
+
+  private final KafkaFile file;
+  private final Map<String, Key> fragments = new TreeMap<>();
+
+  SuggestedEdits(KafkaFile file) {
+    this.file = file;
+  }
+
+  /** Declares a topic next to its user, or in the file of the team whose prefix it has. */
+  void declareTopic(String user, String topic) {
+    String userFile = file.tree().keyLocationOf("spec", "users", user).file();
+    Optional<TeamFile> blocked =
+        teamOf(userFile).filter(team -> !TeamLimits.mayDeclareTopic(file, team.include(), topic));
+    Optional<TeamFile> owner = file.teamFiles().stream()
+        .filter(team -> team.include().find(IncludeSpec.PREFIXES).isPresent())
+        .filter(team -> TeamLimits.mayDeclareTopic(file, team.include(), topic))
+        .findFirst();
+    List<String> path = List.of("spec:", "topics:", keyLine(topic));
+    if (fragments.values().stream().noneMatch(fragment -> contains(fragment, path))) {
+      key(owner.map(TeamFile::name).orElse(userFile), path);
+      if (owner.isEmpty()) {
+        blocked.ifPresent(team -> allow(team, IncludeSpec.Allow.TOPICS.name(), topic));
+      }
+    }
+  }
+
+  /**
+   * Adds an item to a list of a user, and to the {@code allow} of the user's team if necessary.
+   *
+   * @param acl the ACL that the item grants
+   */
+  void grant(String user, String field, Object item, User.Permission acl) {
+    SourceLocation location = file.tree().keyLocationOf("spec", "users", user, field);
+    Optional<TeamFile> team = teamOf(location.file());
+    Optional<String> allowField =
+        team.flatMap(each -> TeamLimits.missingAllowField(file, each.include(), acl));
+
+    allowField.ifPresent(name -> allow(
+        team.orElseThrow(),
+        name,
+        acl.resource().equals("cluster") ? acl.operation() : acl.pattern()));
+
+    List<String> path = new ArrayList<>();
+    if (location.pointer().startsWith("/environments/")) {
+      path.addAll(List.of("environments:", keyLine(file.environment())));
+    }
+    path.addAll(List.of("spec:", "users:", keyLine(user), keyLine(field)));
+    Set<Object> items = key(location.file(), path).items;
+    file.tree()
+        .itemsAt("spec", "users", user, field)
+        .forEach(each -> items.add(YamlTrees.toOrderedTree(each)));
+    items.add(item);
+  }
+
+  /** Repeats the whole {@code allow} section, which is often written on one line. */
+  private void allow(TeamFile team, String field, String item) {
+    IncludeSpec include = team.include();
+    String path = CommentedYamlWriter.toFlowStyle(include.value(IncludeSpec.PATH));
+    Key allow = key(include.location().file(), List.of("include:", "- path: " + path, "allow:"));
+    for (var list : List.of(
+        IncludeSpec.Allow.READS,
+        IncludeSpec.Allow.WRITES,
+        IncludeSpec.Allow.TOPICS,
+        IncludeSpec.Allow.USERS,
+        IncludeSpec.Allow.GROUPS,
+        IncludeSpec.Allow.TRANSACTIONS,
+        IncludeSpec.Allow.CLUSTER)) {
+      include
+          .value(IncludeSpec.ALLOW)
+          .value(list)
+          .forEach(each -> child(allow, keyLine(list.name())).items.add(each.value()));
+    }
+    child(allow, keyLine(field)).items.add(item);
+  }
+
+  private Optional<TeamFile> teamOf(String fileName) {
+    return file.teamFiles().stream()
+        .filter(team -> team.name().equals(fileName))
+        .findFirst();
+  }
+
+  private static String keyLine(String name) {
+    return CommentedYamlWriter.toFlowStyle(name) + ":";
+  }
+
+  private Key key(String fileName, List<String> path) {
+    Key key = fragments.computeIfAbsent(fileName, name -> new Key());
+    for (String line : path) {
+      key = child(key, line);
+    }
+    return key;
+  }
+
+  private static Key child(Key parent, String line) {
+    return parent.children.computeIfAbsent(line, each -> new Key());
+  }
+
+  private static boolean contains(Key key, List<String> path) {
+    return key != null
+        && (path.isEmpty()
+            || contains(key.children.get(path.get(0)), path.subList(1, path.size())));
+  }
+
+  /** Returns the fragments by file name. A list in a fragment includes its current items. */
+  Map<String, String> toYaml() {
+    Map<String, String> texts = new TreeMap<>();
+    fragments.forEach((name, root) -> texts.put(name, render(root)));
+    return texts;
+  }
+
+  private static String render(Key parent) {
+    StringBuilder text = new StringBuilder();
+    parent.children.forEach((line, key) -> text.append(line).append(renderValue(key)));
+    return text.toString();
+  }
+
+  private static String renderValue(Key key) {
+    if (!key.children.isEmpty()) {
+      return "\n" + render(key).indent(2);
+    }
+    if (key.items.isEmpty()) {
+      return " {}\n";
+    }
+    String list = CommentedYamlWriter.toFlowStyle(List.copyOf(key.items));
+    if (list.length() <= MAX_LINE_LENGTH) {
+      return " " + list + "\n";
+    }
+    return key.items.stream()
+        .map(item -> "\n  - " + CommentedYamlWriter.toFlowStyle(item))
+        .collect(Collectors.joining("", "", "\n"));
+  }
+}

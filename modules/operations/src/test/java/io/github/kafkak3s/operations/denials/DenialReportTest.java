@@ -1,0 +1,184 @@
+package io.github.kafkak3s.operations.denials;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.DeniedRequest;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DenialReportTest {
+
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: shop}
+      spec:
+        version: 4.3.1
+        nodePools: {shop: {replicas: 3, storage: {size: 10Gi}}}
+        tls: {secret: shop-tls}
+        authentication: scram-sha-512
+        topics: {placed: {}, old: {state: absent}}
+        users: {shop: {writes: [placed]}}
+      include:
+        - path: billing.yaml
+          prefixes: [billing.]
+          allow: {reads: [placed]}
+      """;
+  private static final String TEAM_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaTeam
+      spec:
+        users: {billing: {reads: [placed]}}
+      """;
+
+  @TempDir
+  Path directory;
+
+  @BeforeEach
+  void writeSources() throws IOException {
+    Files.writeString(directory.resolve("kafka.yaml"), KAFKA_YAML);
+    Files.writeString(directory.resolve("billing.yaml"), TEAM_YAML);
+  }
+
+  /** Parses the log line for a user, an operation, a resource type, a name and a request type. */
+  private static DeniedRequest denied(String summary) {
+    return DeniedRequest.parse(
+            ("Principal = User:%s is Denied operation = %s from host = 127.0.0.1 on resource = %s:LITERAL:%s"
+                    + " for request = %s with resourceRefCount = 1 based on rule DefaultDeny")
+                .formatted((Object[]) summary.split(" ", -1)))
+        .orElseThrow();
+  }
+
+  private String report(DeniedRequest... requests) {
+    Findings findings = new Findings();
+    Compilation compilation = KafkaCompiler.compile(
+            directory, directory.resolve("kafka.yaml"), findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()));
+    Bundle bundle = compilation.bundles().get(0);
+    return new DenialReport(
+            compilation.files().get(bundle.directory()),
+            StateFile.scan(bundle.files().values()),
+            List.of(requests))
+        .format(name -> name);
+  }
+
+  private static void assertContains(String expected, String report) {
+    assertTrue(report.contains(expected), report);
+  }
+
+  @Test
+  void suggestsTopicPermissionsAndTeamExceptionsAndKeepsDefaultGroup() {
+    assertContains(
+        """
+        # billing.yaml
+        spec:
+          topics:
+            placed-dlt: {}
+          users:
+            billing:
+              reads: [placed, placed-dlt]
+              groups: [billing, retries]
+
+        # kafka.yaml
+        include:
+          - path: billing.yaml
+            allow:
+              reads: [placed, placed-dlt]
+              topics: [placed-dlt]
+              groups: [retries]
+        """,
+        report(
+            denied("billing DESCRIBE Topic placed-dlt Metadata"),
+            denied("billing CREATE Topic placed-dlt CreateTopics"),
+            denied("billing DESCRIBE Group retries FindCoordinator")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      CN=billing WRITE Topic placed Produce | writes: [placed]
+      shop READ Topic placed Fetch | reads: [placed]
+      shop DESCRIBE Topic paid Metadata | writes: [placed, paid]
+      shop DESCRIBE Topic plaxed Metadata | misspelling of "placed"
+      shop DESCRIBE Topic billing.paid Metadata | billing.yaml
+      shop DESCRIBE TransactionalId tx-0 FindCoordinator | tx-*
+      shop WRITE TransactionalId tx-0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90-0 InitProducerId | tx-*
+      shop DESCRIBE_CONFIGS Topic placed DescribeConfigs | {operations: [describe-configs], resource: topic, name: placed}
+      shop DELETE Group audit DeleteGroups | {operations: [delete], resource: group, name: audit}
+      billing DESCRIBE Cluster kafka-cluster DescribeAcls | cluster: [describe]
+      """)
+  void suggestsNarrowestEdit(String request, String expected) {
+    String report = report(denied(request));
+    assertContains(expected, report);
+    assertContains("merge these lines", report);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      shop ALTER Topic placed CreatePartitions | more partitions
+      shop CREATE Topic placed CreateTopics | remove the code that creates it
+      shop ALTER_CONFIGS Topic placed IncrementalAlterConfigs | declare the settings
+      shop DESCRIBE Topic old Metadata | state: absent
+      shop DESCRIBE Topic shop-totals-changelog Metadata | users.shop.streams
+      shop DESCRIBE Topic __consumer_offsets Metadata | cannot be declared
+      shop DESCRIBE Group 0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90 FindCoordinator | fixed text
+      shop DESCRIBE Group a* FindCoordinator | fixed text
+      shop ALTER Cluster kafka-cluster CreateAcls | super user
+      guest READ Topic placed Fetch | declare users.guest
+      """)
+  void suggestsNoPermissionIfItWouldBeWrongOrTooWide(String request, String expected) {
+    String report = report(denied(request));
+    assertContains(expected, report);
+    assertFalse(report.contains("merge these lines"), report);
+  }
+
+  @Test
+  void pointsToDenyAcl() {
+    assertContains(
+        "type: deny", report(new DeniedRequest("shop", "READ", "Topic", "placed", "Fetch", true)));
+  }
+
+  @Test
+  void editsEnvironmentThatOverridesTheList() throws IOException {
+    Files.writeString(
+        directory.resolve("kafka.yaml"),
+        KAFKA_YAML + "environments: {dev: {spec: {users: {shop: {writes: []}}}}}\n");
+    assertContains(
+        "environments:\n  dev:\n    spec:\n      users:",
+        report(denied("shop WRITE Topic placed Produce")));
+  }
+
+  @Test
+  void recognizesProbes() {
+    assertTrue(denied("shop CREATE Cluster kafka-cluster CreateTopics").isHarmless());
+    assertTrue(denied("shop DESCRIBE Cluster kafka-cluster ListGroups").isHarmless());
+    assertFalse(denied("shop CREATE Topic paid CreateTopics").isHarmless());
+    assertFalse(denied("shop WRITE TransactionalId tx InitProducerId").isHarmless());
+  }
+
+  @Test
+  void expectedDenialMatchesOnlyItsUserTypeAndName() {
+    ExpectedDenial expected = ExpectedDenial.parse("shop:topic:pla*").orElseThrow();
+    assertTrue(expected.matches(denied("shop READ Topic placed Fetch")));
+    assertFalse(expected.matches(denied("billing READ Topic placed Fetch")));
+    assertFalse(expected.matches(denied("shop READ Group placed JoinGroup")));
+    assertFalse(expected.matches(denied("shop READ Topic paid Fetch")));
+    for (String invalid : List.of("", "shop", "shop:topics:a", "shop:topic:", "shop:topic:*a")) {
+      assertEquals(Optional.empty(), ExpectedDenial.parse(invalid), invalid);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.plan.Change;
+import io.github.kafkak3s.compiler.plan.ConsolePlan;
+import io.github.kafkak3s.compiler.plan.MarkdownPlan;
+import io.github.kafkak3s.compiler.plan.Plan;
+import io.github.kafkak3s.compiler.plan.PlanReport;
+import io.github.kafkak3s.compiler.plan.Planner;
+import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compiles an edited kafka.yaml, prints its plan, and applies it to running local brokers. */
+final class LiveEdits {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String BASE_NAME = "the running brokers";
+
+  private final CompileStep step;
+  private final StartedCluster started;
+  private final Map<String, List<Object>> startupConfig;
+  private Compilation applied;
+
+  LiveEdits(CompileStep step, Compilation compilation, StartedCluster started)
+      throws TaskFailureException {
+    this.step = step;
+    this.started = started;
+    this.applied = compilation;
+    this.startupConfig = startupConfigOf(StartTask.requireSingleCluster(step, compilation));
+  }
+
+  /** Returns the last valid compilation. */
+  Compilation compilation() {
+    return applied;
+  }
+
+  /** Applies the files as they are now. Logs all errors, because the brokers keep running. */
+  void apply() {
+    CompileStep next = new CompileStep(
+        step.module(),
+        step.file(),
+        true,
+        step.outputDirectory(),
+        step.environment(),
+        runningBundle());
+    try {
+      Compilation compilation = next.compileAndPrintFindings("run").orElseThrow();
+      RunnableCluster cluster = StartTask.requireSingleCluster(next, compilation);
+      printPlan(next, compilation);
+      applied = compilation;
+      if (!startupConfigOf(cluster).equals(startupConfig)) {
+        step.log()
+            .warn("The brokers' own configuration has changed. To apply it, restart this goal");
+      }
+      started.apply(compilation, cluster.bundle(), TIMEOUT);
+      step.log().info("Topics and users match " + step.kafkaYamlDisplayPath());
+    } catch (TaskFailureException e) {
+      step.log().error(e.getMessage());
+      step.log().warn("Nothing was applied. The brokers keep running");
+    } catch (LocalException e) {
+      step.log().error(e.getMessage());
+      step.log()
+          .warn(
+              "Undo the edit, or restart this goal. If necessary, the restart deletes all local records");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Presents the running bundle as committed, so that the compiler requests lower retention limits.
+   */
+  private CommittedBundles runningBundle() {
+    Bundle bundle = applied.bundles().get(0);
+    Map<String, Optional<String>> files = new HashMap<>();
+    bundle
+        .files()
+        .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
+    return CommittedBundles.of(runFile("no-bundles"), BASE_NAME).ofOtherCommit(BASE_NAME, files);
+  }
+
+  private Path runFile(String name) {
+    return step.module().executionDirectory().resolve(RunTask.DIRECTORY).resolve(name);
+  }
+
+  private void printPlan(CompileStep next, Compilation compilation) {
+    Planner planner = new Planner();
+    // The transition rules protect deployed clusters, so generate and check report them.
+    next.reportBreakingChanges(next.committed(), compilation, Set.of(), new Findings(), planner);
+    List<Plan> plans = new ArrayList<>();
+    planner
+        .changesByDirectory()
+        .forEach((directory, changes) -> plans.add(new Plan(
+            directory,
+            changes.stream()
+                .filter(change -> change.section() != Change.Section.SECRETS)
+                .toList(),
+            List.of())));
+    PlanReport report = new PlanReport(
+        step.kafkaYamlDisplayPath(), Optional.of(BASE_NAME), plans, List.of(), Optional.empty());
+    Path file = runFile("plan.md");
+    ConsolePlan.format(report, step.paths().displayPath(file))
+        .forEach(line -> Console.logAtSeverity(step.log(), line.severity(), line.text()));
+    try {
+      LintStep.writeTextFile(file, MarkdownPlan.format(report), "");
+    } catch (TaskExecutionException e) {
+      step.log().warn(e.getMessage());
+    }
+  }
+
+  /** Returns the inputs that a local Kafka node reads only when it starts, by pod. */
+  private static Map<String, List<Object>> startupConfigOf(RunnableCluster cluster) {
+    Map<String, List<Object>> byPod = new HashMap<>();
+    for (KafkaNode node : cluster.cluster().nodes()) {
+      List<Object> inputs = new ArrayList<>(List.of(
+          node.release().version(),
+          node.formatCommand().clusterId(),
+          node.environment().knownValue("KAFKA_OPTS")));
+      node.effectiveConfig()
+          .allProperties()
+          .forEach(property ->
+              inputs.add(Map.entry(property.name(), property.writtenText().raw())));
+      node.files().stream()
+          .filter(file -> file.path().contains("log4j"))
+          .forEach(file -> inputs.add(file.text().text().raw()));
+      byPod.put(node.podName(), inputs);
+    }
+    return byPod;
+  }
+}

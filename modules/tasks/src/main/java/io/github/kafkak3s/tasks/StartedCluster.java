@@ -1,0 +1,73 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.brokers.local.LocalCluster;
+import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.operations.denials.ExpectedDenial;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Ready brokers, with the sources that they were started from. This class implements only JDK
+ * interfaces, because {@code stop} may run in another class loader than {@code start}.
+ */
+public final class StartedCluster implements AutoCloseable, BooleanSupplier {
+
+  private final LocalBrokers brokers;
+  private final CompileStep step;
+  private final List<ExpectedDenial> expected;
+  private DenialMonitor denials;
+  private boolean hasUnreadLogs;
+
+  StartedCluster(
+      LocalBrokers brokers,
+      CompileStep step,
+      Compilation compilation,
+      ManifestModel bundle,
+      List<ExpectedDenial> expected) {
+    this.brokers = brokers;
+    this.step = step;
+    this.expected = expected;
+    this.denials = new DenialMonitor(step, compilation, bundle, cluster(), expected);
+  }
+
+  public LocalCluster cluster() {
+    return brokers.cluster();
+  }
+
+  DenialMonitor denials() {
+    return denials;
+  }
+
+  /** Applies edited topics and users, and forgets the denials under the old permissions. */
+  void apply(Compilation compilation, ManifestModel bundle, Duration timeout)
+      throws LocalException, InterruptedException {
+    try {
+      brokers.applyTopicsAndUsers(bundle, timeout).forEach(step.log()::debug);
+    } finally {
+      denials = new DenialMonitor(step, compilation, bundle, cluster(), expected);
+    }
+  }
+
+  /** Stops the brokers, and prints the denials that have not been printed yet. */
+  @Override
+  public void close() {
+    brokers.close();
+    try {
+      denials.collect();
+    } catch (IOException e) {
+      hasUnreadLogs = true;
+      step.log().warn("Cannot check the brokers' logs for denied requests: " + e.getMessage());
+    }
+    denials.print();
+  }
+
+  /** Returns whether the stopped brokers denied a request unexpectedly, or their logs are lost. */
+  @Override
+  public boolean getAsBoolean() {
+    return hasUnreadLogs || denials.hasDenials();
+  }
+}
