@@ -44,7 +44,7 @@
     <maven.version>3.9.16</maven.version>
     <jar.contents>${project.build.directory}/jar-contents</jar.contents>
     <builds.included>*/pom.xml,init</builds.included>
-    <builds.excluded>killed/pom.xml,local/pom.xml,rehearse/pom.xml</builds.excluded>
+    <builds.excluded>killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
   </properties>
 
   <dependencies>
@@ -288,7 +288,7 @@
       <!-- The builds in src/it that start brokers. -->
       <id>slow</id>
       <properties>
-        <builds.included>killed/pom.xml,local/pom.xml,rehearse/pom.xml</builds.included>
+        <builds.included>killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.included>
         <builds.excluded/>
       </properties>
     </profile>
