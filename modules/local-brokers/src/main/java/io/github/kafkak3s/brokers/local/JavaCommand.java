@@ -27,10 +27,24 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
   /**
    * Writes the class path file into a directory and returns a builder that uses the current JDK.
    *
-   * @param isSecured whether the brokers use TLS or SASL, for which they load other classes
+   * @param createArchive whether to create a CDS archive if none exists
    */
-  static JavaCommand of(KafkaJars kafka, Path directory, LocalSettings settings, boolean isSecured)
+  static JavaCommand of(KafkaJars kafka, Path directory, boolean createArchive) throws IOException {
+    return create(kafka, directory, createArchive, "simulation");
+  }
+
+  /**
+   * Returns a builder for development brokers, which have their own CDS archives.
+   *
+   * @param isSecured whether the brokers use TLS or SASL, for which they load more classes
+   */
+  static JavaCommand forDevelopment(KafkaJars kafka, Path directory, boolean isSecured)
       throws IOException {
+    return create(kafka, directory, true, "development, secured: " + isSecured);
+  }
+
+  private static JavaCommand create(
+      KafkaJars kafka, Path directory, boolean createArchive, String workload) throws IOException {
     String path = kafka.classPath().stream()
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
@@ -39,10 +53,7 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
     // Argument Files" in the java man page).
     Files.writeString(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
     Path scratch = Files.createDirectories(directory.resolve("tmp"));
-    // A simulation writes the archive during a rolling restart, which needs per-pod addresses.
-    ClassArchive archive = settings.isForDevelopment()
-        ? new ClassArchive(kafka, scratch, true, "development, secured: " + isSecured)
-        : new ClassArchive(kafka, scratch, settings.usesPerPodAddresses(), "simulation");
+    ClassArchive archive = new ClassArchive(kafka, scratch, createArchive, workload);
     return new JavaCommand(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), file, scratch, archive);
   }

@@ -104,8 +104,10 @@ public final class LocalCluster implements AutoCloseable {
       LocalChanges changes = new LocalChanges(directory.path());
       ClusterBuilder builder = new ClusterBuilder(
           jars, settings, directory.path(), nodes, network, credentials, changes);
-      JavaCommand java =
-          JavaCommand.of(jars, directory.path(), settings, credentials.hasSecuredListener());
+      // A simulation writes the class archive in a rehearsal's rolling restart.
+      JavaCommand java = settings.isForDevelopment()
+          ? JavaCommand.forDevelopment(jars, directory.path(), credentials.hasSecuredListener())
+          : JavaCommand.of(jars, directory.path(), settings.usesPerPodAddresses());
       List<String> notRun = ClusterBuilder.describeSkippedParts(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
       undo.clear();
