@@ -37,7 +37,7 @@ public record Plan(String directory, List<Change> changes, List<Step> steps) {
 
   /** Returns the changes of each section that has any. */
   public Map<Section, List<Change>> sections() {
-    return changes.stream()
+    return RepeatedChanges.merge(changes).stream()
         .collect(Collectors.groupingBy(Change::section, TreeMap::new, Collectors.toList()));
   }
 

@@ -85,12 +85,15 @@ class RetentionPlanTest {
   }
 
   @Test
-  void listsRevertToProvisionerThatHoldsNothing() {
-    GeneratedCommit current = first(ledger(""));
-    GeneratedCommit older = edit(current, text -> text.replaceAll("(?m)^ {4}inherited .*\n", ""));
-    assertTrue(deletions(current, older).contains("returns to an older version"));
-    assertEquals("", deletions(older, current));
-    assertEquals("", deletions(current, current.next("topics: {}")));
+  void carriesReleasedRequestUnchangedAndDoesNotRepeatReleasedDeletion() {
+    String topics = "topics: {ledger: {config: {retention.ms: 5d}}, gone: {state: absent}%s}";
+    String request = "replaces ledger time=2592000000 id=594039e04773";
+    GeneratedCommit released = edit(
+        first(topics.formatted("")),
+        text -> text.replace("# begin ledger", request).replaceAll(" +# (begin|end) .*\n", ""));
+    GeneratedCommit next = released.next(topics.formatted(", other: {}"));
+    assertTrue(next.stateLines().containsAll(List.of(request, "topic gone absent guarded")));
+    assertEquals("", deletions(released, next));
   }
 
   @Test
