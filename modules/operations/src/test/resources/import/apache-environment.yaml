@@ -10,6 +10,7 @@ spec:
   # supported release is 3.9.2 (KK0005).
   version: 3.9.2
   clusterId: oh-sxaDRTcyAr6pFRbXyzA
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 3, storage: {size: 1Gi}}
   restarter: true
@@ -25,3 +26,14 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-svc:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
+#>   - Fields that were not imported from StatefulSet kafka: containers[kafka-container].command.

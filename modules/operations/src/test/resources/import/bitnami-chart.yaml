@@ -10,6 +10,7 @@ spec:
   version: 4.0.0
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     controller: {replicas: 3, storage: {size: 8Gi}}
   restarter: true
@@ -17,6 +18,8 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     log.retention.hours: 720
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   # The new cluster has no Service for kafka-controller-headless:9092. Point clients to
   # kafka-bootstrap:9092.
 # This file replaces these objects: StatefulSet kafka-controller, Service kafka-controller-headless.
@@ -25,3 +28,20 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-controller-headless:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - offsets.topic.replication.factor was 1 and is now 3.
+#>   - share.coordinator.state.topic.min.isr was 1 and is now 2.
+#>   - share.coordinator.state.topic.replication.factor was 1 and is now 3.
+#>   - transaction.state.log.min.isr was 1 and is now 2.
+#>   - transaction.state.log.replication.factor was 1 and is now 3.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The image docker.io/bitnamilegacy/kafka:4.0.0-debian-12-r10 was replaced, because it gets no more updates (KK4013).
+#>   - Fields that were not imported from StatefulSet kafka-controller: securityContext, containers[kafka].securityContext.

@@ -10,6 +10,7 @@ spec:
   version: 3.9.0
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka:
       replicas: 3
@@ -31,3 +32,15 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-headless:9092, kafka-headless:9094. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
+#>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more updates (KK4013).
+#>   - Fields that were not imported from StatefulSet kafka: securityContext, containers[kafka].command, containers[kafka].livenessProbe, containers[kafka].readinessProbe.
+#>   - Environment variables that were not imported: KAFKA_KRAFT_CLUSTER_ID, ALLOW_PLAINTEXT_LISTENER.

@@ -7,19 +7,22 @@ metadata: {name: broker, namespace: shop}
 spec:
   version: 4.1.1
   clusterId: kq3Zb1T1QTmLxbkqVwGYcw
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
   # The Kafka settings are incomplete, because the manifests do not contain Secret broker-login (the
   # variable KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it to the manifests
-  # and run init again, or write the settings here. To export objects, use kubectl get -o yaml or
-  # kubectl kustomize.
+  # and run init again, or write the settings under config. To export objects, use kubectl get -o
+  # yaml or kubectl kustomize.
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
 # This file replaces these objects: StatefulSet broker, Service broker.
 # Fields that were not imported from StatefulSet broker: containers[kafka].command.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
@@ -27,3 +30,15 @@ spec:
 # listener.name.sasl_plaintext.plain.sasl.jaas.config, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles, sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol,
 # security.inter.broker.protocol.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The Kafka settings are incomplete, because the manifests do not contain Secret broker-login (the variable KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it to the manifests and run init again, or write the settings under config. To export objects, use kubectl get -o yaml or kubectl kustomize.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The listener SASL_PLAINTEXT was internal (port 9093, SASL_PLAINTEXT, PLAIN) and is now removed.
+#>   - Fields that were not imported from StatefulSet broker: containers[kafka].command.

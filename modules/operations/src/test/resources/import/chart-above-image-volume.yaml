@@ -7,6 +7,7 @@ metadata: {name: events, namespace: shop}
 spec:
   version: 4.3.1
   clusterId: mV3xQeP8S4uTgk1dWc6hRA
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     events:
       replicas: 3
@@ -26,3 +27,10 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - Fields that were not imported from StatefulSet events: securityContext, containers[kafka].command, containers[kafka].args, volumeClaimTemplates[data].

@@ -10,6 +10,7 @@ spec:
   version: 3.9.0
   clusterId: Zt3xUq8mTPe0Yw2Vd7hJbA
   bootstrap: false
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
   restarter: true
@@ -27,6 +28,8 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     log.retention.hours: 336
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
 # This file replaces these objects: StatefulSet bus-controller, Service bus-nodes, Service bus,
 # ConfigMap bus-options.
 # Fields that were not imported from StatefulSet bus-controller: securityContext,
@@ -39,3 +42,19 @@ spec:
 # listener.name.internal.plain.sasl.jaas.config, listener.security.protocol.map, listeners, log.dir,
 # node.id, process.roles, sasl.enabled.mechanisms, sasl.mechanism.controller.protocol,
 # sasl.mechanism.inter.broker.protocol.
+
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The new cluster has no Service for bus-nodes:9092, bus-nodes:9094. Point clients to bus-bootstrap:9092.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The listener INTERNAL was internal (port 9094, SASL_PLAINTEXT, PLAIN) and is now removed.
+#>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r12 was replaced, because it gets no more updates (KK4013).
+#>   - Fields that were not imported from StatefulSet bus-controller: securityContext, initContainers[fill], containers[kafka].securityContext, volumes[config].
+#>   - Fields that were not imported from ConfigMap bus-options: data.fill.sh.
+#>   - Environment variables that were not imported: KAFKA_INTER_BROKER_USER.

@@ -29,3 +29,15 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-headless:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The image docker.io/confluentinc/cp-kafka:7.6.1 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
+#>   - Fields that were not imported from StatefulSet kafka: terminationGracePeriodSeconds, securityContext, containers[kafka].command, containers[kafka].args, containers[kafka].startupProbe, containers[kafka].readinessProbe, volumes[config].
+#>   - Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.
+#>   - Environment variables that were not imported: BASE_ID.

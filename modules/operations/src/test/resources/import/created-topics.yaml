@@ -5,7 +5,7 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker, namespace: shop}
 # Could not evaluate how the image wurstmeister/kafka starts Kafka
-# (created-topics/deployment.yaml:11:16, KK1015). Compare it with this file manually.
+# (created-topics/deployment.yaml:11:16, KK1015). Compare it with kafka.yaml manually.
 spec:
   # The image wurstmeister/kafka:2.13-2.8.1 was replaced, because it is not apache/kafka or
   # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
@@ -13,12 +13,21 @@ spec:
   version: 3.9.2
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
+  # The number of known KRaft controllers was 0 and is now 1.
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     broker:
       replicas: 1
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+  tls: {secret: broker-tls}
+  # The manifests do not show how clients authenticated, so the new cluster requires authentication.
+  # If the old cluster was open to all clients, remove tls and authentication.
+  # Without authentication, every client would gain full access. Clients therefore connect as one of
+  # the users, by SASL_SSL with SCRAM-SHA-512.
+  authentication: scram-sha-512
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -31,12 +40,30 @@ spec:
     invoices: {partitions: 4, config: {retention.ms: 86400000}}
     placed: {partitions: 6, replicationFactor: 1}
     stock: {partitions: 1, replicationFactor: 1, config: {cleanup.policy: compact}}
-    audit:
-      replicationFactor: 1
-      # Left out: partitions: many (KK0003: spec.topics.audit.partitions must be an integer from 1
-      # to 10000, but it is "many")
-  # The manifests do not show how clients authenticated, so every client has full access in the new
-  # cluster. To restrict access, add the fields tls, authentication and users.
+    audit: {replicationFactor: 1}
+# Topics with a count in KAFKA_CREATE_TOPICS that is not a number: audit.
 # This file replaces these objects: Deployment broker.
 # Fields that were not imported from Deployment broker: containers[kafka].lifecycle.
 # These settings were not imported, because the plugin generates their values: advertised.listeners.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests do not show how clients authenticated, so the new cluster requires authentication. If the old cluster was open to all clients, remove tls and authentication.
+#>   - Could not evaluate how the image wurstmeister/kafka starts Kafka (created-topics/deployment.yaml:11:16, KK1015). Compare it with kafka.yaml manually.
+#>   - Topics with a count in KAFKA_CREATE_TOPICS that is not a number: audit.
+#> Clients must change:
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#> Other differences:
+#>   - create.topics was set and is now unset.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - zookeeper.connect was zookeeper:2181 and is now unset (KK3010).
+#>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The number of known KRaft controllers was 0 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - The image wurstmeister/kafka:2.13-2.8.1 was replaced, because it is not apache/kafka or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one (KK0005).
+#>   - Fields that were not imported from Deployment broker: containers[kafka].lifecycle.

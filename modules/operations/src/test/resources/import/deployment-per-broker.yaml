@@ -8,6 +8,7 @@ spec:
   # The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not a valid Kafka
   # UUID, which is 16 bytes in base64url (22 characters, no padding) (KK2111).
   version: 3.9.0
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 5Gi}}
   restarter: true
@@ -22,6 +23,8 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
 # This file replaces these objects: Deployment kafka-1, Deployment kafka-2, Deployment kafka-3,
 # Service kafka-1, Service kafka-2, Service kafka-3.
 # Fields that were not imported from Deployment kafka-1: strategy, volumes[data].
@@ -36,3 +39,23 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener INTERNAL was external (port 29092, PLAINTEXT) and is now internal (port 29092, PLAINTEXT).
+#>   - The listener EXTERNAL was external (port 9092, PLAINTEXT) and is now removed.
+#>   - The new cluster has no Service for kafka-1:29092, kafka-1:9092, kafka-2:29092, kafka-2:9092, kafka-3:29092, kafka-3:9092. Point clients to kafka-bootstrap:29092.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not a valid Kafka UUID, which is 16 bytes in base64url (22 characters, no padding) (KK2111).
+#>   - Fields that were not imported from Deployment kafka-1: strategy, volumes[data].
+#>   - Fields that were not imported from Deployment kafka-2: strategy, volumes[data].
+#>   - Fields that were not imported from Deployment kafka-3: strategy, volumes[data].
+#>   - Fields that were not imported from Service kafka-1: type, ports[external].nodePort.
+#>   - Fields that were not imported from Service kafka-2: type, ports[external].nodePort.
+#>   - Fields that were not imported from Service kafka-3: type, ports[external].nodePort.
+#>   - Environment variables that were not imported: CLUSTER_ID.

@@ -7,6 +7,7 @@ metadata: {name: bus, namespace: plant}
 spec:
   version: 4.1.0
   clusterId: q3mBf0RzTkSVh7nXw2LdYA
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     bus: {replicas: 1, storage: {size: 9Gi}}
   config:
@@ -21,3 +22,15 @@ spec:
 # affinity.nodeAffinity, initContainers[owner], initContainers[plugins].
 # These settings were not imported, because the plugin generates their values:
 # controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject, affinity.nodeAffinity, initContainers[owner], initContainers[plugins].

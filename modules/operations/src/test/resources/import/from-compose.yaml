@@ -9,6 +9,7 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     queue:
       replicas: 1
@@ -37,3 +38,23 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - A script creates topics whose names are not known: from-compose/broker.yaml:54:11.
+#> Clients must change:
+#>   - The listener HOST was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The new cluster has no Service for queue:9092. Point clients to queue-bootstrap:29092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - jmx.port was set and is now unset.
+#>   - metric.reporters was lan.shop.Reporter and is now org.apache.kafka.common.metrics.JmxReporter.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - Environment variables that were not imported: KAFKA_JMX_PORT.

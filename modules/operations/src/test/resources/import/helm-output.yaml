@@ -8,6 +8,7 @@ spec:
   version: 4.1.1
   clusterId: aGVsbS10ZXN0LWNsdXN0ZQ
   bootstrap: false
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     test-kafka-lite:
       replicas: 3
@@ -34,3 +35,15 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
+
+#> Clients must change:
+#>   - The new cluster has no Service for test-kafka-lite-headless:9094, test-kafka-lite-headless:9092. Point clients to test-kafka-lite-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
+#>   - Fields that were not imported from StatefulSet test-kafka-lite: affinity.podAntiAffinity, securityContext, serviceAccountName, enableServiceLinks, initContainers[kafka-init], containers[kafka].command, containers[kafka].args, containers[kafka].livenessProbe, containers[kafka].readinessProbe, volumes[config].
+#>   - Fields that were not imported from PodDisruptionBudget test-kafka-lite: maxUnavailable.
+#>   - Fields that were not imported from NetworkPolicy test-kafka-lite: policyTypes, egress, ingress.
+#>   - Fields that were not imported from ConfigMap test-kafka-lite-scripts: data.init.sh.
+#>   - Fields that were not imported from ServiceAccount test-kafka-lite: automountServiceAccountToken.

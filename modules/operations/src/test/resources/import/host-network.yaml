@@ -9,6 +9,8 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 3.9.1
+  # The storage of the brokers was of unknown size and is now 10Gi.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     broker:
       replicas: 1
@@ -27,3 +29,16 @@ spec:
 # Fields that were not imported from Deployment broker: strategy, nodeName, hostNetwork, volumes[d].
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener PLAINTEXT was external (port 9092, PLAINTEXT) and is now internal (port 9092, PLAINTEXT).
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The storage of the brokers was of unknown size and is now 10Gi.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - Fields that were not imported from Deployment broker: strategy, nodeName, hostNetwork, volumes[d].

@@ -6,16 +6,25 @@ kind: KafkaCluster
 metadata: {name: events, namespace: shop}
 spec:
   version: 4.1.0
+  # The number of known KRaft controllers was 0 and is now 1.
+  # The storage of the brokers was ephemeral or unknown and is now 20Gi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+  tls: {secret: events-tls}
+  # The manifests do not show how clients authenticated, so the new cluster requires authentication.
+  # If the old cluster was open to all clients, remove tls and authentication.
+  # Without authentication, every client would gain full access. Clients therefore connect as one of
+  # the users, by SASL_SSL with SCRAM-SHA-512.
+  authentication: scram-sha-512
   # The Kafka settings are incomplete, because the manifests do not contain ConfigMap
   # broker-properties (the volume "config"), ConfigMap events-options (envFrom), ConfigMap retention
   # (the variable KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES),
   # Secret users (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them to the
-  # manifests and run init again, or write the settings here. To export objects, use kubectl get -o
-  # yaml or kubectl kustomize.
+  # manifests and run init again, or write the settings under config. To export objects, use kubectl
+  # get -o yaml or kubectl kustomize.
   # The manifests do not contain the files in /etc/events, which are on a volume. Copy their Kafka
-  # settings here.
+  # settings to config.
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -27,8 +36,6 @@ spec:
     # Left out: background.threads (its value is computed when the pod starts)
     # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"
     # cannot be set under config, because the plugin generates it)
-  # The manifests do not show how clients authenticated, so every client has full access in the new
-  # cluster. To restrict access, add the fields tls, authentication and users.
 # This file replaces these objects: StatefulSet events.
 # Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys],
 # volumes[events-claim0].
@@ -36,3 +43,29 @@ spec:
 # Objects that were not imported: Secret here.
 # These settings were not imported, because the plugin generates their values:
 # listener.name.client.plain.sasl.jaas.config, ssl.keystore.location, ssl.keystore.password.
+
+#> Records at risk:
+#>   - log.retention.hours was unknown and is now 168.
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests do not show how clients authenticated, so the new cluster requires authentication. If the old cluster was open to all clients, remove tls and authentication.
+#>   - The Kafka settings are incomplete, because the manifests do not contain ConfigMap broker-properties (the volume "config"), ConfigMap events-options (envFrom), ConfigMap retention (the variable KAFKA_LOG_RETENTION_HOURS), Secret sizes (the variable KAFKA_MESSAGE_MAX_BYTES), Secret users (the variable KAFKA_LISTENER_NAME_CLIENT_PLAIN_SASL_JAAS_CONFIG). Add them to the manifests and run init again, or write the settings under config. To export objects, use kubectl get -o yaml or kubectl kustomize.
+#>   - The manifests do not contain the files in /etc/events, which are on a volume. Copy their Kafka settings to config.
+#> Clients must change:
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#> Other differences:
+#>   - background.threads was unknown and is now 10.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - message.max.bytes was unknown and is now 1048588.
+#>   - num.io.threads was unknown and is now 8.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The number of known KRaft controllers was 0 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 20Gi.
+#>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - Values that were left out (KK0007): spec.config.ssl.enabled.protocols.
+#>   - Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys], volumes[events-claim0].
+#>   - Environment variables that were not imported: KAFKA_GC_LOG_OPTS, TZ.

@@ -7,6 +7,7 @@ metadata: {name: kafka, namespace: iot}
 spec:
   version: 3.9.1
   clusterId: JPmPiYmAS2GhYVTVIX6mTw
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 1, storage: {size: 4Gi}}
   config:
@@ -20,3 +21,9 @@ spec:
 # Objects that were not imported: Job topics.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -10,6 +10,7 @@ spec:
   version: 4.4.0
   # Several Kafka nodes had the same id, so the ids were taken from the list of quorum voters
   # (KK2101).
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
@@ -27,3 +28,13 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # broker.id, controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listeners, log.dirs.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The Kafka version was unknown and is now 4.4.0.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The image confluentinc/cp-kafka:latest was replaced, because its tag names no Kafka release. This is the newest supported release (KK9001).
+#>   - Several Kafka nodes had the same id, so the ids were taken from the list of quorum voters (KK2101).
+#>   - Fields that were not imported from StatefulSet kafka: affinity.podAntiAffinity, initContainers[copy-kafka-secrets], containers[kafka].readinessProbe, containers[kafka].livenessProbe, volumes[kafka-secrets-data], volumes[kafka-secrets].

@@ -10,6 +10,7 @@ spec:
   # The image apache/kafka was replaced, because its tag names no Kafka release. This is the newest
   # supported release (KK9001).
   version: 4.4.0
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     broker-dev:
       replicas: 1
@@ -29,3 +30,17 @@ spec:
 # Files with content that was not imported: overlays/prod/budget.yaml.
 # These settings were not imported, because the plugin generates their values:
 # controller.listener.names, listeners, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The Kafka version was unknown and is now 4.4.0.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The image apache/kafka was replaced, because its tag names no Kafka release. This is the newest supported release (KK9001).
+#>   - Fields that were not imported from StatefulSet broker-dev: containers[kafka].command, volumeClaimTemplates[data].

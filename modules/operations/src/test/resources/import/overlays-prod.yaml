@@ -8,6 +8,7 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.1
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     broker:
       replicas: 3
@@ -22,6 +23,8 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
 # This file replaces these objects: StatefulSet broker, Service broker, PodDisruptionBudget broker,
 # ConfigMap kafka-env-d4t87425dc.
 # Fields that were not imported from StatefulSet broker: containers[kafka].command,
@@ -29,3 +32,14 @@ spec:
 # Fields that were not imported from PodDisruptionBudget broker: maxUnavailable.
 # These settings were not imported, because the plugin generates their values:
 # controller.listener.names, listeners, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - Fields that were not imported from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].
+#>   - Fields that were not imported from PodDisruptionBudget broker: maxUnavailable.

@@ -4,29 +4,37 @@
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: data}
-# Could not evaluate the output of seq (own-image/configmap.yaml:16:5, KK1015). Compare it with this
-# file manually.
+# Could not evaluate the output of seq (own-image/configmap.yaml:16:5, KK1015). Compare it with
+# kafka.yaml manually.
 # Could not evaluate the whole content of the file /tmp/server.properties, which a script writes
-# (own-image/configmap.yaml:31:5, KK1015). Compare it with this file manually.
+# (own-image/configmap.yaml:31:5, KK1015). Compare it with kafka.yaml manually.
 spec:
   # The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka
   # or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old
   # one (KK0005).
   version: 3.9.2
   clusterId: bXktY2x1c3Rlci0xMjM0NQ
+  # The number of known KRaft controllers was 0 and is now 3.
   nodePools:
     kafka: {replicas: 3, storage: {size: 5Gi, class: longhorn}}
   restarter: true
+  # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+  tls: {secret: kafka-tls}
+  # The manifests do not show how clients authenticated, so the new cluster requires authentication.
+  # If the old cluster was open to all clients, remove tls and authentication.
+  # Without authentication, every client would gain full access. Clients therefore connect as one of
+  # the users, by SASL_SSL with SCRAM-SHA-512.
+  authentication: scram-sha-512
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
-  # The manifests do not show how clients authenticated, so every client has full access in the new
-  # cluster. To restrict access, add the fields tls, authentication and users.
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to
-  # kafka-bootstrap:9092.
+  # kafka-bootstrap:9095.
 # This file replaces these objects: StatefulSet kafka, Service kafka-svc, ConfigMap
 # kafka-entrypoint.
 # Fields that were not imported from StatefulSet kafka: containers[kafka].command.
@@ -34,3 +42,25 @@ spec:
 # ports[controller-port].nodePort.
 # Fields that were not imported from ConfigMap kafka-entrypoint: data.entrypoint.sh.
 # Environment variables that were not imported: REPLICAS, SERVICE, NAMESPACE, SHARE_DIR.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests do not show how clients authenticated, so the new cluster requires authentication. If the old cluster was open to all clients, remove tls and authentication.
+#>   - Could not evaluate the output of seq (own-image/configmap.yaml:16:5, KK1015). Compare it with kafka.yaml manually.
+#>   - Could not evaluate the whole content of the file /tmp/server.properties, which a script writes (own-image/configmap.yaml:31:5, KK1015). Compare it with kafka.yaml manually.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to kafka-bootstrap:9095.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one (KK0005).
+#>   - Fields that were not imported from StatefulSet kafka: containers[kafka].command.
+#>   - Fields that were not imported from Service kafka-svc: type, ports[kafka-port].nodePort, ports[controller-port].nodePort.
+#>   - Fields that were not imported from ConfigMap kafka-entrypoint: data.entrypoint.sh.
+#>   - Environment variables that were not imported: REPLICAS, SERVICE, NAMESPACE, SHARE_DIR.

@@ -7,6 +7,7 @@ metadata: {name: kafka, namespace: shop}
 spec:
   version: 4.3.1
   image: {repository: harbor.lan/hub/apache/kafka}
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka:
       replicas: 1
@@ -24,6 +25,9 @@ spec:
   tls: {secret: kafka-tls}
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
+  # networkPolicy.clients has only the pods that every old listener admitted by namespace name and
+  # pod labels. Add any other clients, or they cannot connect.
+  networkPolicy: {clients: [{namespace: shop, podLabels: {kafka-client: "true"}}]}
   users: {a: {superUser: true}}
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
@@ -34,8 +38,6 @@ spec:
     log.retention.bytes: -1
     # Left out: metrics.plugin.password (from a Secret)
     # Left out: metrics.plugin.place (from a Secret)
-  # NetworkPolicy clients was not imported, so clients in every namespace can connect. Restrict them
-  # with networkPolicy.clients.
 # This file replaces these objects: StatefulSet kafka, Service kafka, Service kafka-outside,
 # NetworkPolicy clients.
 # Fields that were not imported from StatefulSet kafka: containers[exporter],
@@ -48,3 +50,26 @@ spec:
 # listener.name.client.plain.sasl.jaas.config, listener.security.protocol.map, listeners, log.dirs,
 # node.id, process.roles, sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol,
 # ssl.key.password, ssl.keystore.location, ssl.keystore.password.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_SSL, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The listener OUTSIDE was external (port 9094, SASL_SSL, PLAIN) and is now external (port 9097, SASL_SSL, SCRAM-SHA-512).
+#>   - The new cluster has no Service for kafka-outside:9094. Point clients to kafka-bootstrap:9092.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#>   - networkPolicy.clients has only the pods that every old listener admitted by namespace name and pod labels. Add any other clients, or they cannot connect.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - metrics.plugin.password was set and is now unset.
+#>   - metrics.plugin.place was set and is now unset.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from StatefulSet kafka: containers[exporter], containers[kafka].command, volumes[config].
+#>   - Fields that were not imported from NetworkPolicy clients: ingress.
+#>   - Environment variables that were not imported: KAFKA_OPTS.

@@ -28,3 +28,13 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listener.security.protocol.map, listeners,
 # node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - Fields that were not imported from StatefulSet kafka1: metadata.labels.cluster.
+#>   - Fields that were not imported from StatefulSet kafka2: metadata.labels.cluster.
+#>   - Fields that were not imported from StatefulSet kafka3: metadata.labels.cluster.

@@ -7,6 +7,7 @@ metadata: {name: kafka, namespace: dev}
 spec:
   version: 4.1.0
   clusterId: JtqIxbw8Rb-wSp20pvBqwA
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     kafka:
       replicas: 1
@@ -26,3 +27,9 @@ spec:
 # PodDisruptionBudget kafka in stage.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listeners, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.

@@ -7,6 +7,7 @@ metadata: {name: kafka, namespace: stage}
 spec:
   version: 4.1.0
   clusterId: vPeOCWypqUOSepEvx0cbog
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
@@ -25,3 +26,13 @@ spec:
 # in prod, Service brokers in prod, PodDisruptionBudget kafka in prod.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for brokers:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from StatefulSet kafka: containers[kafka].command, containers[kafka].args.
+#>   - Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.

@@ -8,6 +8,7 @@ spec:
   version: 4.0.0
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -23,5 +24,18 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+# Super users and ACLs were left out for these principals, because they match no user:
+# "User:CN=root,O=Shop".
 # This file replaces these objects: Kafka bus, KafkaNodePool dual, KafkaUser ops.
-# Fields that were not imported from Kafka bus: kafka.authorization.superUsers[1].
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Missing:
+#>   - Super users and ACLs were left out for these principals, because they match no user: "User:CN=root,O=Shop".
+#> Clients must change:
+#>   - The new cluster has no Service for bus-kafka-bootstrap:9093. Point clients to bus-bootstrap:9093.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -8,6 +8,7 @@ spec:
   version: 4.3.1
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -30,8 +31,25 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   topics: {readings: {partitions: 12, replicationFactor: 3}}
 # This file replaces these objects: Kafka plant, KafkaNodePool mixed, KafkaUser scada, KafkaTopic
 # readings.
 # Fields that were not imported from Kafka plant: kafka.listeners[gateway].configuration.parentRefs,
 # kafka.listeners[gateway].configuration.hostTemplate.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener plain was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The listener gateway was external (port 9094, SASL_SSL, SCRAM-SHA-512) and is now internal (port 9094, SASL_SSL, SCRAM-SHA-512).
+#>   - The new cluster has no Service for plant-kafka-bootstrap:9092. Point clients to plant-bootstrap:9094.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from Kafka plant: kafka.listeners[gateway].configuration.parentRefs, kafka.listeners[gateway].configuration.hostTemplate.

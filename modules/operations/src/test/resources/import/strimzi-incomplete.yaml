@@ -8,6 +8,8 @@ spec:
   version: 4.1.2
   # The manifests have no KafkaNodePool for this cluster. Check and correct the replicas and the
   # storage.
+  # The number of known KRaft controllers was 0 and is now 1.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     bus: {replicas: 1, storage: {size: 5Gi}}
   config:
@@ -17,3 +19,17 @@ spec:
   # The new cluster has no Service for bus-kafka-bootstrap:9092. Point clients to
   # bus-bootstrap:9092.
 # This file replaces these objects: Kafka bus.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for bus-kafka-bootstrap:9092. Point clients to bus-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The number of known KRaft controllers was 0 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -9,6 +9,7 @@ spec:
   metadataVersion: 4.1-IV1
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
   bootstrap: false
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     dual-role:
       replicas: 3
@@ -19,6 +20,16 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   # The new cluster has no Service for kafka-kafka-bootstrap:9092. Point clients to
   # kafka-bootstrap:9092.
 # This file replaces these objects: Kafka kafka, KafkaNodePool dual-role.
+
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-kafka-bootstrap:9092. Point clients to kafka-bootstrap:9092.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -9,6 +9,7 @@ spec:
   oauth: {issuer: https://sso.example.org/realms/shop, audience: kafka, usernameClaim: sub}
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -48,4 +49,24 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
 # This file replaces these objects: Kafka shop, KafkaNodePool mixed, KafkaUser till.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener plain was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The listener nodes was external (port 9094, SSL, client certificates) and is now internal (port 9094, SASL_SSL, OAUTHBEARER, SCRAM-SHA-512).
+#>   - The listener cloud was external (port 9095, SASL_PLAINTEXT, SCRAM-SHA-512) and is now internal (port 9095, SASL_SSL, OAUTHBEARER, SCRAM-SHA-512).
+#>   - The listener web was external (port 9096, SASL_SSL, SCRAM-SHA-512) and is now internal (port 9096, SASL_SSL, OAUTHBEARER, SCRAM-SHA-512).
+#>   - The listener routes was external (port 9097, SASL_SSL, OAUTHBEARER) and is now internal (port 9097, SASL_SSL, OAUTHBEARER, SCRAM-SHA-512).
+#>   - The listener open was external (port 9098, PLAINTEXT) and is now removed.
+#>   - The new cluster has no Service for shop-kafka-bootstrap:9092. Point clients to shop-bootstrap:9094 or shop-bootstrap:9095 or shop-bootstrap:9096 or shop-bootstrap:9097.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

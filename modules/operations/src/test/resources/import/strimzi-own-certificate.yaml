@@ -8,6 +8,7 @@ spec:
   version: 4.3.1
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
   # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
@@ -34,3 +35,19 @@ spec:
 # This file replaces these objects: Kafka shop, KafkaNodePool mixed.
 # Fields that were not imported from Kafka shop:
 # kafka.listeners[tills].configuration.brokerCertChainAndKey.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener phones was external (port 9094, SSL) and is now external (port 9097, SSL).
+#>   - The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to shop-bootstrap:9093.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from Kafka shop: kafka.listeners[tills].configuration.brokerCertChainAndKey.

@@ -9,6 +9,7 @@ spec:
   metadataVersion: 3.9-IV0
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
   bootstrap: false
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     dual:
       replicas: 3
@@ -37,10 +38,10 @@ spec:
   users:
     analyst:
       reads: ["*"]
+      groups: []
       acls:
         - {type: deny, operations: [read], resource: topic, name: hr-salaries}
         - {operations: [read], resource: group, name: analyst, host: 10.20.0.7}
-      groups: []
     meter: {writes: [events], reads: [events]}
     gateway: {writes: [events]}
   topics:
@@ -48,9 +49,32 @@ spec:
     # Left out: message.format.version: 3.0 (KK3103: message.format.version was removed in Kafka
     # 4.0.0)
     Audit_Log: {}
+  # default.replication.factor was 1 and is now 3.
+  # min.insync.replicas was 1 and is now 2.
+# Users whose authentication was tls and is now scram-sha-512: gateway.
 # This file replaces these objects: Kafka bus, KafkaNodePool dual, KafkaUser analyst, KafkaUser
 # meter, KafkaUser gateway, KafkaTopic hr-salaries, KafkaTopic audit-log.
 # Fields that were not imported from Kafka bus: kafka.listeners[web].authentication,
 # kafka.listeners[web].configuration.class, kafka.rack.
 # Fields that were not imported from KafkaNodePool dual: storage.deleteClaim.
 # Fields that were not imported from KafkaUser gateway: authentication.
+
+#> Clients must change:
+#>   - The listener plain was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The listener external was external (port 9094, SASL_SSL, SCRAM-SHA-512) and is now external (port 9097, SASL_SSL, SCRAM-SHA-512).
+#>   - The listener web was external (port 9095, SASL_SSL, OAUTHBEARER) and is now external (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - The new cluster has no Service for bus-kafka-bootstrap:9092, bus-kafka-bootstrap:9093. Point clients to bus-bootstrap:9093.
+#>   - The brokers get new host names under kafka.shop.lan. Add those names to DNS and to the certificates (kafka.shop.lan, four.shop.lan, six.shop.lan).
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#>   - Users whose authentication was tls and is now scram-sha-512: gateway.
+#> Other differences:
+#>   - Topics whose replicationFactor was 1 and is now 3: Audit_Log, hr-salaries.
+#>   - Topics whose message.format.version was set and is now unset (KK3103): Audit_Log.
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from Kafka bus: kafka.listeners[web].authentication, kafka.listeners[web].configuration.class, kafka.rack.
+#>   - Fields that were not imported from KafkaNodePool dual: storage.deleteClaim.
+#>   - Fields that were not imported from KafkaUser gateway: authentication.

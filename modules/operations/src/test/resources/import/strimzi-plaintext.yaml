@@ -8,13 +8,14 @@ spec:
   version: 4.2.0
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     nodes: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: billing-tls}
-  # No listener had authentication, so no client could connect as one of the users. In the new
-  # cluster, the users connect by SASL_SSL with SCRAM-SHA-512. Passwords were not imported.
+  # Without authentication, every client would gain full access. Clients therefore connect as one of
+  # the users, by SASL_SSL with SCRAM-SHA-512.
   authentication: scram-sha-512
   users: {ledger: {writes: [invoices]}, mailer: {reads: [invoices]}}
   config:
@@ -23,12 +24,31 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.
   # Left out: tls, port 9094. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.
   # The new cluster has no Service for billing-kafka-bootstrap:9092, billing-kafka-bootstrap:9094.
   # Point clients to billing-bootstrap:9095.
+# Users whose authentication was tls and is now scram-sha-512: mailer.
 # This file replaces these objects: Kafka billing, KafkaNodePool nodes, KafkaUser ledger, KafkaUser
 # mailer.
 # Fields that were not imported from KafkaUser mailer: authentication.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener plain was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The listener tls was internal (port 9094, SSL) and is now removed.
+#>   - The new cluster has no Service for billing-kafka-bootstrap:9092, billing-kafka-bootstrap:9094. Point clients to billing-bootstrap:9095.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Users whose authentication was tls and is now scram-sha-512: mailer.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - Fields that were not imported from KafkaUser mailer: authentication.

@@ -9,6 +9,7 @@ spec:
   version: 4.2.0
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
   bootstrap: false
+  # The StorageClass of the controllers was the default class and is now local-path.
   nodePools:
     controller:
       roles: [controller]
@@ -59,3 +60,19 @@ spec:
 # This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
 # KafkaUser shop, KafkaTopic orders-placed.
 # Fields that were not imported from Kafka orders: kafkaExporter.
+
+#> Records at risk:
+#>   - Topics whose min.insync.replicas was 3 and is now unset (KK3501): orders.placed.
+#> Clients must change:
+#>   - The listener external was external (port 9094, SASL_SSL, SCRAM-SHA-512) and is now internal (port 9094, SASL_SSL, SCRAM-SHA-512).
+#>   - The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to orders-bootstrap:9093 or orders-bootstrap:9094.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - audit.target was set and is now unset.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.retention.hour was set and is now unset (KK3008).
+#>   - message.max.bytes was 10MB and is now 1048588 (KK0003).
+#>   - unclean.leader.election.enable was true and is now false (KK3014).
+#>   - The StorageClass of the controllers was the default class and is now local-path.
+#>   - Fields that were not imported from Kafka orders: kafkaExporter.

@@ -8,6 +8,7 @@ spec:
   version: 4.3.1
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
   bootstrap: false
+  # The storage of the brokers was 1Ti + 500Gi and is now 500Gi + 500Gi.
   nodePools:
     mixed:
       replicas: 3
@@ -18,6 +19,17 @@ spec:
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+    # default.replication.factor was 1 and is now 3.
+    # min.insync.replicas was 1 and is now 2.
   # The new cluster has no Service for store-kafka-bootstrap:9092. Point clients to
   # store-bootstrap:9092.
 # This file replaces these objects: Kafka store, KafkaNodePool mixed.
+
+#> Records at risk:
+#>   - The storage of the brokers was 1Ti + 500Gi and is now 500Gi + 500Gi.
+#> Clients must change:
+#>   - The new cluster has no Service for store-kafka-bootstrap:9092. Point clients to store-bootstrap:9092.
+#> Other differences:
+#>   - default.replication.factor was 1 and is now 3.
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - min.insync.replicas was 1 and is now 2.

@@ -10,6 +10,7 @@ spec:
   version: 3.9.2
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
+  # The number of known KRaft controllers was 0 and is now 3.
   nodePools:
     my-cluster: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -25,3 +26,14 @@ spec:
   # my-cluster-bootstrap:9092.
 # This file replaces these objects: Kafka my-cluster.
 # Fields that were not imported from Kafka my-cluster: zookeeper.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to my-cluster-bootstrap:9092.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - inter.broker.protocol.version was 3.7 and is now 3.9-IV0 (KK3010).
+#>   - The Kafka version was 3.7.0 and is now 3.9.2.
+#>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - Fields that were not imported from Kafka my-cluster: zookeeper.

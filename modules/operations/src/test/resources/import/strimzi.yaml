@@ -9,6 +9,7 @@ spec:
   metadataVersion: 4.0-IV3
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
   restarter: true
@@ -28,3 +29,12 @@ spec:
     orders: {partitions: 12, replicationFactor: 3, config: {retention.ms: 7200000}}
 # This file replaces these objects: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.
 # Objects that were not imported: NetworkPolicy clients-of-kafka, Service kafka-outside.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for my-cluster-kafka-bootstrap:9092, my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or my-cluster-bootstrap:9092.
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

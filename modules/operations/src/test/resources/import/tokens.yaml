@@ -8,6 +8,7 @@ spec:
   version: 4.1.0
   clusterId: q3mBf0RzTkSVh7nXw2LdYA
   oauth: {issuer: https://sso.example.org/realms/shop, audience: kafka, usernameClaim: sub}
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -16,7 +17,8 @@ spec:
   tls: {secret: kafka-tls}
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: oauth
-  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
+  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under
+  # users.
   users: {ops: {superUser: true}}
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
@@ -37,3 +39,17 @@ spec:
 # listener.name.sso.ssl.keystore.type, listener.security.protocol.map, listeners, log.dirs, node.id,
 # process.roles, sasl.oauthbearer.expected.audience, sasl.oauthbearer.jwks.endpoint.url,
 # super.users.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under users.
+#> Clients must change:
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The listener INTERNAL was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - Fields that were not imported from StatefulSet kafka: containers[kafka].command, containers[kafka].args, volumes[tls].
+#>   - Environment variables that were not imported: KAFKA_OPTS.

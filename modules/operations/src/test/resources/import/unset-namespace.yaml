@@ -8,6 +8,7 @@ metadata: {name: orders, namespace: shop}
 spec:
   version: 4.1.1
   clusterId: mB0cT3wZQ2yXk5pV7nR1eg
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     orders: {replicas: 1, storage: {size: 8Gi}}
   config:
@@ -19,3 +20,13 @@ spec:
 # This file replaces these objects: StatefulSet orders, Service orders.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, listeners, log.dirs, node.id, process.roles.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -9,6 +9,7 @@ spec:
   version: 4.0.0
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
@@ -33,3 +34,15 @@ spec:
 # These settings were not imported, because the plugin generates their values:
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The image bitnami/kafka:4.0.0 was replaced, because it gets no more updates (KK4013).
+#>   - Environment variables that were not imported: KAFKA_CLIENT_PASSWORDS.

@@ -7,6 +7,7 @@ metadata: {name: hub, namespace: calls}
 spec:
   version: 4.1.1
   clusterId: q3mBf0RzTkSVh7nXw2LdYA
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     hub:
       replicas: 1
@@ -20,25 +21,27 @@ spec:
   tls: {secret: hub-tls}
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
-  # Some users are missing here, because their names are not in the manifests.
+  # Some ACLs have values that are not in the manifests. Such allow rules were left out, and such
+  # deny rules were widened.
   # The old cluster may have more users. List them with kafka-configs.sh --describe --entity-type
-  # users, and write them here.
-  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
+  # users, and write them under users.
+  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under
+  # users.
   users:
     shop:
       writes: [orders]
-      acls: [{operations: [create], resource: topic, name: orders}]
       transactions: [shop]
+      acls: [{operations: [create], resource: topic, name: orders}]
     billing:
       reads: [orders]
       acls: [{type: deny, operations: [delete], resource: topic, name: "*"}]
     audit:
       reads: [pay.*]
+      groups: []
       acls:
         - {operations: [describe-configs], resource: topic, name: pay.*}
         - {type: deny, operations: [all], resource: topic, name: pay.salaries, host: 10.0.0.7}
         - {type: deny, operations: [all], resource: topic, name: pay.salaries, host: 10.0.0.8}
-      groups: []
     root: {superUser: true}
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
@@ -56,3 +59,22 @@ spec:
 # authorizer.class.name, controller.listener.names, controller.quorum.voters,
 # inter.broker.listener.name, listener.security.protocol.map, listeners, node.id, process.roles,
 # sasl.enabled.mechanisms, super.users.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - Some ACLs have values that are not in the manifests. Such allow rules were left out, and such deny rules were widened.
+#>   - The old cluster may have more users. List them with kafka-configs.sh --describe --entity-type users, and write them under users.
+#>   - The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under users.
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, SCRAM-SHA-512) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.

@@ -8,6 +8,7 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     events:
       replicas: 1
@@ -22,18 +23,17 @@ spec:
   tls: {secret: events-tls}
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
-  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them here.
-  users:
-    admin: {superUser: true}
-    shop: {}
-    Billing.EU: {}
-    # Left out: CN=broker,O=Shop (KK0006: "CN=broker,O=Shop" is not valid as a user name)
+  # The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under
+  # users.
+  users: {admin: {superUser: true}, shop: {}, Billing.EU: {}}
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+# Super users and ACLs were left out for these principals, because they match no user:
+# "User:CN=broker,O=Shop".
 # This file replaces these objects: StatefulSet events.
 # Fields that were not imported from StatefulSet events: volumes[login].
 # Environment variables that were not imported: KAFKA_OPTS.
@@ -44,3 +44,25 @@ spec:
 # authorizer.class.name, controller.listener.names, controller.quorum.voters,
 # inter.broker.listener.name, listener.security.protocol.map, listeners, node.id, process.roles,
 # sasl.enabled.mechanisms, super.users.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Missing:
+#>   - Super users and ACLs were left out for these principals, because they match no user: "User:CN=broker,O=Shop".
+#> Not compared:
+#>   - The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them under users.
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - Fields that were not imported from StatefulSet events: volumes[login].
+#>   - Environment variables that were not imported: KAFKA_OPTS.

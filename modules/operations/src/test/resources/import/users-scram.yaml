@@ -7,6 +7,7 @@ metadata: {name: events, namespace: scram}
 spec:
   version: 4.1.0
   clusterId: oh-sxaDRTcyAr6pFRbXyzA
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   listeners: {CLIENT: {port: 9092, for: clients}}
@@ -15,7 +16,7 @@ spec:
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
   # The old cluster may have more users. List them with kafka-configs.sh --describe --entity-type
-  # users, and write them here.
+  # users, and write them under users.
   users: {admin: {superUser: true}, shop: {superUser: true}}
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
@@ -33,3 +34,20 @@ spec:
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles,
 # sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The old cluster may have more users. List them with kafka-configs.sh --describe --entity-type users, and write them under users.
+#> Clients must change:
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - Fields that were not imported from StatefulSet events: initContainers[format], containers[kafka].command.

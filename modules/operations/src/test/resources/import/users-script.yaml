@@ -8,6 +8,7 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
+  # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   nodePools:
     kafka:
       replicas: 1
@@ -22,11 +23,11 @@ spec:
   tls: {secret: kafka-tls}
   # Passwords were not imported. Each client gets the permissions that are listed under users.
   authentication: scram-sha-512
-  # Some users are missing here, because their names are not in the manifests.
+  # Some users are missing, because their names are not in the manifests.
   users: {shop: {superUser: true}}
   # The Kafka settings are incomplete, because the manifests do not contain Secret admin (the
-  # variable ADMIN). Add it to the manifests and run init again, or write the settings here. To
-  # export objects, use kubectl get -o yaml or kubectl kustomize.
+  # variable ADMIN). Add it to the manifests and run init again, or write the settings under config.
+  # To export objects, use kubectl get -o yaml or kubectl kustomize.
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -42,3 +43,24 @@ spec:
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - Some users are missing, because their names are not in the manifests.
+#>   - The Kafka settings are incomplete, because the manifests do not contain Secret admin (the variable ADMIN). Add it to the manifests and run init again, or write the settings under config. To export objects, use kubectl get -o yaml or kubectl kustomize.
+#> Clients must change:
+#>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
+#>   - Passwords were not imported. Each client gets the permissions that are listed under users.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
+#>   - transaction.state.log.min.isr was 2 and is now 1.
+#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - Fields that were not imported from Pod kafka: containers[kafka].command.
+#>   - Environment variables that were not imported: ADMIN, PASSWORD, KAFKA_OPTS.

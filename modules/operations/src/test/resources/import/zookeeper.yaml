@@ -11,6 +11,8 @@ spec:
   version: 3.9.2
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
+  # The number of known KRaft controllers was 0 and is now 3.
+  # The StorageClass of the brokers was the default class and is now local-path.
   nodePools:
     kafka:
       replicas: 3
@@ -37,3 +39,17 @@ spec:
 # StatefulSet zk.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # broker.id.
+
+#> Records at risk:
+#>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
+#> Other differences:
+#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - zookeeper.connect was zk-cs:2181 and is now unset (KK3010).
+#>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The image confluentinc/cp-kafka:7.3.2 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
+#>   - Fields that were not imported from StatefulSet kafka: containers[k8skafka].command, containers[k8skafka].readinessProbe.
+#>   - Fields that were not imported from PodDisruptionBudget kafka-pdb: minAvailable.

@@ -28,7 +28,7 @@ public final class InitMojo extends AbstractGoalMojo {
    * letters, digits and hyphens. Defaults to the project's artifactId or, without a project, to the
    * directory name. If that default is not a valid name, the cluster is named {@code kafka}. When
    * you import manifests that contain several clusters, this parameter selects the cluster to
-   * import, for example {@code prod/kafka}.
+   * import, by its name, such as {@code prod/kafka}, or by the path of its overlay.
    */
   @Parameter(property = "kafka-k3s.name")
   private String name;
@@ -36,8 +36,8 @@ public final class InitMojo extends AbstractGoalMojo {
   /**
    * A manifest file or a directory of manifests to import. You can import hand-written manifests,
    * the output of {@code helm template} or {@code kubectl get -o yaml}, or a Strimzi {@code Kafka}
-   * resource with its node pools, topics and users. Settings that had to be corrected or could not
-   * be imported are listed in comments in the new kafka.yaml. Passwords and keys are never copied.
+   * resource with its node pools, topics and users. The goal prints every difference between the
+   * old cluster and the new kafka.yaml. Passwords and keys are never copied.
    */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
@@ -9,6 +10,7 @@ import io.github.kafkak3s.TextMutator;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
+import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.operations.importer.ImportedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +21,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks that importing arbitrary manifests produces a kafka.yaml that is valid YAML and has no
- * control characters.
+ * Checks that importing arbitrary manifests produces a kafka.yaml that grants no new access, is
+ * valid YAML and has no control characters.
  */
 final class ImportFuzzTarget {
   private final LintFuzzTarget manifests = new LintFuzzTarget();
@@ -75,7 +77,9 @@ final class ImportFuzzTarget {
     ImportTask task = new ImportTask(
         new SilentLog(), paths, manifests.resolveSibling("made-of-" + manifests.getFileName()));
     for (ImportedCluster cluster : task.readClusters(manifests).clusters()) {
-      String text = task.generateKafkaYaml(cluster, manifests);
+      ImportResult result = task.importCluster(cluster, manifests);
+      String text = result.kafkaYaml();
+      assertEquals(List.of(), result.addedAccess(), text);
       Findings faults = new Findings();
       assertTrue(
           YamlReader.readSingleDocument("kafka.yaml", text, YamlLimits.KAFKA_YAML, faults)

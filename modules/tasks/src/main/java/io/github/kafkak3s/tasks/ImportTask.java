@@ -15,8 +15,11 @@ import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.operations.importer.ClusterImport;
+import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.operations.importer.ImportedCluster;
+import io.github.kafkak3s.operations.importer.Note;
 import io.github.kafkak3s.operations.importer.SourceTree;
+import io.github.kafkak3s.operations.importer.comparison.DifferenceSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,23 +41,48 @@ final class ImportTask {
   }
 
   /**
-   * Returns the kafka.yaml content for a cluster in the manifests, and logs the errors that need a
-   * manual fix.
+   * Returns the kafka.yaml content for a cluster in the manifests, and logs its differences from
+   * that cluster.
    *
    * @param name the cluster name, or null if there is only one cluster
    */
   String generateKafkaYaml(Path manifests, String name) throws TaskFailureException {
     ReadResult found = readClusters(manifests);
     ImportedCluster cluster = chooseCluster(found, manifests, name);
-    found
-        .errors()
-        .forEach(fault -> log.warn("This input could not be read, and was not imported: " + fault));
-    String text = generateKafkaYaml(cluster, manifests);
-    linter().apply(text).stream()
+    return generateAndReport(cluster, manifests);
+  }
+
+  /**
+   * Imports a cluster and logs the summary. Fails if the result would give a client more access.
+   */
+  String generateAndReport(ImportedCluster cluster, Path manifests) throws TaskFailureException {
+    ImportResult result = importCluster(cluster, manifests);
+    if (!result.addedAccess().isEmpty()) {
+      throw new TaskFailureException(
+          "No file was written, because kafka.yaml would give clients more access than the old cluster. Remove the affected users or listeners from the input, and add them to kafka.yaml manually.\n"
+              + String.join("\n", DifferenceSummary.format(result.addedAccess())));
+    }
+    if (result.isCompared()) {
+      log.info(
+          "Compared kafka.yaml with the manifests: topics (%s), users (%s), permissions, settings, listeners and storage."
+              .formatted(
+                  cluster.source().topics().size(),
+                  cluster.source().access().users().size()));
+    } else {
+      log.warn(
+          "kafka.yaml does not compile, so it was not compared with the manifests, and this list is incomplete.");
+    }
+    DifferenceSummary.format(result.differences()).forEach(log::warn);
+    linter().apply(result.kafkaYaml()).stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .forEach(finding -> log.warn(
             "The imported kafka.yaml has an error that you must fix manually: " + finding));
-    return text;
+    if (!paths.relativeToProject(manifests).isEmpty()) {
+      log.info(
+          "Only %s was read. If topics or users are in other directories, pass their common parent as kafka-k3s.manifests."
+              .formatted(paths.displayPath(manifests)));
+    }
+    return result.kafkaYaml();
   }
 
   /**
@@ -69,12 +97,9 @@ final class ImportTask {
     Findings faults = new Findings();
     List<ManifestSet> directories =
         ManifestReader.readBundles(manifests, paths.relativeToProject(manifests), faults);
-    List<String> unreadable = faults.sorted().stream()
-        .map(fault ->
-            "Could not be read: " + fault.location() + " (" + fault.rule().id() + ").")
-        .toList();
+    List<Note> unreadable = Note.ofUnreadableInput(faults.sorted());
     List<ImportedCluster> clusters = SourceTree.findClusters(directories, catalogues).stream()
-        .map(cluster -> cluster.withClosingComments(unreadable))
+        .map(cluster -> cluster.withNotes(unreadable))
         .toList();
     return new ReadResult(clusters, faults.sorted());
   }
@@ -82,13 +107,17 @@ final class ImportTask {
   /**
    * Selects the cluster to import.
    *
-   * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
+   * @param name {@code name}, {@code namespace/name}, or the file or overlay of the cluster, or
+   *     null if there is only one cluster
    */
   private ImportedCluster chooseCluster(ReadResult readResult, Path manifests, String name)
       throws TaskFailureException {
     List<ImportedCluster> named = readResult.clusters().stream()
-        .filter(cluster ->
-            name == null || name.equals(cluster.name()) || name.equals(cluster.qualifiedName()))
+        .filter(cluster -> name == null
+            || name.equals(cluster.name())
+            || name.equals(cluster.qualifiedName())
+            || name.equals(pathOf(cluster))
+            || name.equals(pathOf(cluster) + ":" + cluster.qualifiedName()))
         .toList();
     if (named.size() == 1) {
       return named.get(0);
@@ -111,13 +140,15 @@ final class ImportTask {
     List<ImportedCluster> choice = named.isEmpty() ? readResult.clusters() : named;
     boolean isByName =
         choice.stream().map(ImportedCluster::qualifiedName).distinct().count() == choice.size();
+    boolean isByPath =
+        readResult.clusters().stream().map(ImportTask::pathOf).distinct().count()
+            == readResult.clusters().size();
+    String separator = isByPath ? "  " : ":";
     String all = choice.stream()
-        .map(cluster -> "\n  "
-            + Texts.escapeInvisible(
-                isByName
-                    ? cluster.qualifiedName() + "  " + cluster.location()
-                    : cluster.location().replaceFirst(":[0-9]+:[0-9]+$", "") + "  "
-                        + cluster.qualifiedName()))
+        .map(cluster -> isByName
+            ? cluster.qualifiedName() + "  " + cluster.location()
+            : pathOf(cluster) + separator + cluster.qualifiedName())
+        .map(line -> "\n  " + Texts.escapeInvisible(line))
         .collect(Collectors.joining());
     if (named.isEmpty() && name != null) {
       throw new TaskFailureException("kafka-k3s.name: \"" + Texts.shortenForDisplay(name)
@@ -125,11 +156,15 @@ final class ImportTask {
     }
     throw new TaskFailureException(
         "The manifests have several clusters, but a kafka.yaml describes only one."
-            + " Choose one of these with "
-            + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
+            + " Choose one of these with -Dkafka-k3s.name:" + all);
   }
 
-  String generateKafkaYaml(ImportedCluster cluster, Path manifests) {
+  /** Returns the file or the Kustomize overlay that defines a cluster. */
+  private static String pathOf(ImportedCluster cluster) {
+    return cluster.location().replaceFirst(":[0-9]+:[0-9]+$", "");
+  }
+
+  ImportResult importCluster(ImportedCluster cluster, Path manifests) {
     String how = cluster.canReuseDisks()
         ? ". This file reuses the disks of the old cluster, so follow"
             + " docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap,"
@@ -140,9 +175,7 @@ final class ImportTask {
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
         "Imported from " + (source.isEmpty() ? "the project directory" : source) + how);
-    return new ClusterImport(
-            linter(), this::compileToModel, warning -> log.warn(Texts.escapeInvisible(warning)))
-        .renderKafkaYaml(cluster, head);
+    return new ClusterImport(linter(), this::compileToModel).run(cluster, head);
   }
 
   /**

@@ -11,12 +11,11 @@ import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.operations.importer.ClusterImport;
+import io.github.kafkak3s.operations.importer.ImportResult;
+import io.github.kafkak3s.operations.importer.comparison.DifferenceSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,20 +74,18 @@ class ImportDataSafetyTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      '' | 2 | spec.topics.orders.replicationFactor was not imported
-      '' | 5 | spec.topics.orders.replicationFactor was not imported
+      '' | 2 | replicationFactor was 2 and is now 3 (KK
+      '' | 5 | replicationFactor was 5 and is now 3 (KK
       '' | many | spec.replicas of KafkaTopic orders
-      offsets.topic.replication.factor: 1 | 3 | spec.config.offsets.topic.replication.factor was not imported
+      offsets.topic.replication.factor: 1 | 3 | offsets.topic.replication.factor was 1 and is now 3 (KK
       """)
   void warnsAboutDroppedReplicationFactor(String config, String replicas, String expected)
       throws IOException {
     ImportTask task = taskFor(config, replicas);
-    List<String> warnings = new ArrayList<>();
+    ImportResult result =
+        task.importCluster(task.readClusters(directory).clusters().get(0), directory);
 
-    new ClusterImport(task.linter(), text -> Optional.empty(), warnings::add)
-        .renderKafkaYaml(task.readClusters(directory).clusters().get(0), List.of());
-
-    assertEquals(1, warnings.size(), warnings::toString);
-    assertTrue(warnings.get(0).contains(expected), warnings::toString);
+    String summary = String.join("\n", DifferenceSummary.format(result.differences()));
+    assertTrue(summary.contains(expected), summary);
   }
 }

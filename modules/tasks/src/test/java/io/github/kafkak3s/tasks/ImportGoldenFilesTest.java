@@ -2,24 +2,29 @@ package io.github.kafkak3s.tasks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.operations.importer.ImportedCluster;
+import io.github.kafkak3s.operations.importer.comparison.DifferenceSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Tests importing manifests in many styles: the project's original manifests, the lint test cases
- * and Strimzi resources. The expected output is in {@code import/<style>[-<cluster>].yaml}.
+ * and Strimzi resources. The expected output is in {@code import/<style>[-<cluster>].yaml}, where
+ * the lines that start with {@code #>} are the summary.
  */
 class ImportGoldenFilesTest {
   @TestFactory
@@ -39,7 +44,12 @@ class ImportGoldenFilesTest {
     assertEquals(List.of(), found.errors());
     for (ImportedCluster cluster : found.clusters()) {
       String suffix = found.clusters().size() == 1 ? "" : "-" + cluster.namespace();
-      String text = task.generateKafkaYaml(cluster, style);
+      ImportResult result = task.importCluster(cluster, style);
+      assertTrue(result.isCompared());
+      assertEquals(List.of(), result.addedAccess());
+      String text = result.kafkaYaml()
+          + DifferenceSummary.format(result.differences()).stream()
+              .collect(Collectors.joining("\n#> ", "\n#> ", "\n"));
       GoldenFiles.assertFileMatches(
           CaseFiles.groupDirectory("import").resolve(style.getFileName() + suffix + ".yaml"), text);
       List<Finding> errors = task.linter().apply(text).stream()

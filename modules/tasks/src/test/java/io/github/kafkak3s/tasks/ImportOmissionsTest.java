@@ -122,7 +122,7 @@ class ImportOmissionsTest {
         oneNodeManifests()
             .replace("env:", command)
             .replace("PLAINTEXT:PLAINTEXT", "PLAINTEXT:SASL_PLAINTEXT"));
-    assertImportContains("Some users are missing here");
+    assertImportContains("Some users are missing");
     assertFalse(importAsSingleLine().contains("<unknown>"));
   }
 

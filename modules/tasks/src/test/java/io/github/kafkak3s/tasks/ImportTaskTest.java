@@ -100,7 +100,7 @@ class ImportTaskTest {
                 CaseFiles.groupDirectory("import").resolve("strimzi-plaintext/cluster.yaml"))
             .replace("    authorization: {type: simple}\n", ""),
         directory);
-    assertTrue(text.contains("no listener had authentication: the users ledger, mailer."), text);
+    assertTrue(text.contains("no listener had authentication: ledger, mailer."), text);
     assertFalse(text.contains("authentication: scram"), text);
   }
 
@@ -115,16 +115,17 @@ class ImportTaskTest {
     assertEquals(
         importAsSingleLine(pools.replace("PODS", "7"), directory)
             .replace("replicas: 7", "replicas: " + importedReplicas),
-        importAsSingleLine(pools.replace("PODS", String.valueOf(sourceReplicas)), directory));
+        importAsSingleLine(pools.replace("PODS", String.valueOf(sourceReplicas)), directory)
+            .replace("The number of brokers was 9092 and is now 997. ", ""));
   }
 
   /** Returns the imported kafka.yaml as a single line, without comment markers. */
-  private static String importAsSingleLine(String manifests, Path directory)
-      throws IOException, TaskFailureException {
+  private static String importAsSingleLine(String manifests, Path directory) throws IOException {
     Files.writeString(directory.resolve("old.yaml"), manifests);
-    return new ImportTask(
-            new SilentLog(), new ProjectPaths(directory, directory), directory.resolve("k"))
-        .generateKafkaYaml(directory, null)
+    ImportTask task = new ImportTask(
+        new SilentLog(), new ProjectPaths(directory, directory), directory.resolve("k"));
+    return task.importCluster(task.readClusters(directory).clusters().get(0), directory)
+        .kafkaYaml()
         .replaceAll("\\s+(# )?", " ");
   }
 
@@ -187,10 +188,10 @@ class ImportTaskTest {
         String path = several.getFileName() + "/of-";
         assertEquals(
             "The manifests have several clusters, but a kafka.yaml describes only one."
-                + " Choose one of these with -Dkafka-k3s.manifests:\n  "
+                + " Choose one of these with -Dkafka-k3s.name:\n  "
                 + path + "1" + suffix + "  bus/bus\n  " + path + "3" + suffix + "  bus/bus",
             fault);
-        String chosen = task.generateKafkaYaml(directory.resolve(path + "1" + suffix), null);
+        String chosen = task.generateKafkaYaml(several, path + "1" + suffix);
         assertTrue(chosen.contains("replicas: 1"), chosen);
       }
     }
@@ -268,7 +269,8 @@ class ImportTaskTest {
       Files.writeString(style.resolve("kafka.yaml"), source);
       ImportTask task = new ImportTask(
           new SilentLog(), new ProjectPaths(directory, directory), directory.resolve("a"));
-      String text = task.generateKafkaYaml(task.readClusters(style).clusters().get(0), style)
+      String text = task.importCluster(task.readClusters(style).clusters().get(0), style)
+          .kafkaYaml()
           .replaceAll("\n *# ", " ");
       parents.forEach((marker, parent) -> assertTrue(
           text.contains(marker)

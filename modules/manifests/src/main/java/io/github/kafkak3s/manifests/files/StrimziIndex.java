@@ -28,7 +28,10 @@ final class StrimziIndex {
   StrimziIndex(List<ManifestSet> bundles) {
     for (ManifestSet bundle : bundles) {
       for (StrimziCluster cluster : StrimziCluster.findAllIn(bundle.distinctObjects())) {
-        entries.add(new Entry(bundle.directory(), cluster, new ArrayList<>()));
+        List<K8sObject> pools =
+            cluster.members().stream().filter(StrimziCluster::isPool).toList();
+        entries.add(new Entry(
+            bundle.directory(), new StrimziCluster(cluster.kafka(), pools), new ArrayList<>()));
       }
     }
     for (ManifestSet bundle : bundles) {
@@ -40,7 +43,7 @@ final class StrimziIndex {
 
   private void assign(Member member) {
     List<Entry> candidates = entries.stream()
-        .filter(entry -> entry.cluster().manages(member.object()))
+        .filter(entry -> entry.cluster().accepts(member.object()))
         .toList();
     if (candidates.isEmpty()) {
       return;

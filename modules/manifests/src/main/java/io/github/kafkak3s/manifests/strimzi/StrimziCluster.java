@@ -106,6 +106,14 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
             object.namespace(), watchedNamespace(object.kind()).orElse(kafka.namespace()));
   }
 
+  /**
+   * Returns whether an object would become a member. Unlike {@link #manages}, this also uses the
+   * namespace of the node pools.
+   */
+  public boolean accepts(K8sObject object) {
+    return manages(object) && withMembersFrom(List.of(object)).members().contains(object);
+  }
+
   /** Returns whether an object and this cluster both name the same namespace. */
   public boolean watchesNamespaceOf(K8sObject object) {
     return !object.namespace().isEmpty()

@@ -18,17 +18,8 @@ public record StrimziSiblings(List<StrimziCluster> clusters, List<K8sObject> mem
   /** Returns the clusters that a bundle's objects define or belong to. */
   public List<StrimziCluster> clustersOf(List<K8sObject> objects) {
     return Stream.concat(
-            clustersDefinedBy(objects).stream(),
+            StrimziCluster.findAllIn(objects).stream().map(own -> own.withMembersFrom(members)),
             clusters.stream().map(other -> other.withMembersFrom(objects)))
-        .toList();
-  }
-
-  /**
-   * Returns the clusters that a bundle's objects define, with their members from all directories.
-   */
-  public List<StrimziCluster> clustersDefinedBy(List<K8sObject> objects) {
-    return StrimziCluster.findAllIn(objects).stream()
-        .map(own -> own.withMembersFrom(members))
         .toList();
   }
 

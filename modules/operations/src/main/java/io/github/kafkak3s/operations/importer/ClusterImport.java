@@ -10,6 +10,11 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Service;
+import io.github.kafkak3s.operations.importer.comparison.ClusterComparison;
+import io.github.kafkak3s.operations.importer.comparison.Difference;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
+import io.github.kafkak3s.operations.importer.comparison.Settings;
+import io.github.kafkak3s.operations.importer.comparison.WorkloadFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,14 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
  * Converts an imported cluster to kafka.yaml. Values that the compiler or {@code lint} rejects
- * become comments, and default values are omitted.
+ * become comments, and default values are omitted. The result is compiled and compared with the old
+ * cluster.
  */
 public final class ClusterImport {
   private static final int MAX_ROUNDS = 100;
@@ -46,6 +51,7 @@ public final class ClusterImport {
   private static final Pattern OPTIONAL_FIELDS = Pattern.compile("/metadata/namespace"
       + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
+      + "|/spec/users/[^/]+/quotas/[^/]+"
       + "|/spec/nodePools/[^/]+/(config/[^/]+|resources|heap|zone|storage/class|"
       + String.join("|", PodFields.COPIED_FIELD_NAMES) + ")");
 
@@ -58,37 +64,35 @@ public final class ClusterImport {
           + "|sasl\\.(enabled\\.mechanisms|mechanism\\..*))";
 
   /**
-   * The kafka.yaml fields that can have hundreds of entries. The import keeps their values without
-   * checking whether they equal the defaults.
+   * The fields whose differences also become comments, because the plugin's defaults change them
+   * although the file shows no value.
    */
-  private static final Set<String> BULK_FIELDS = Set.of("topics", "users");
+  private static final Set<List<String>> COMMENTED_FIELDS = Set.of(
+      List.of(KafkaYamlComposer.SPEC, "nodePools"),
+      List.of(KafkaYamlComposer.SPEC, KafkaYamlComposer.CONFIG, "default.replication.factor"),
+      List.of(KafkaYamlComposer.SPEC, KafkaYamlComposer.CONFIG, "min.insync.replicas"));
 
   private final Function<String, List<Finding>> check;
   private final Function<String, Optional<ManifestModel>> compiler;
-  private final Consumer<String> warnings;
 
   /**
    * Creates an importer.
    *
    * @param linter returns the compiler and lint findings for a kafka.yaml text
    * @param compiler compiles a kafka.yaml text, or returns empty if it does not compile
-   * @param warnings receives a message for each rejected value and each incomplete topic
    */
   public ClusterImport(
-      Function<String, List<Finding>> linter,
-      Function<String, Optional<ManifestModel>> compiler,
-      Consumer<String> warnings) {
-    this.warnings = warnings;
+      Function<String, List<Finding>> linter, Function<String, Optional<ManifestModel>> compiler) {
     this.check = linter;
     this.compiler = compiler;
   }
 
   /**
-   * Returns the kafka.yaml content for a cluster.
+   * Returns the kafka.yaml for a cluster, with its differences from that cluster.
    *
    * @param header the comment lines to put at the top of the file
    */
-  public String renderKafkaYaml(ImportedCluster cluster, List<String> header) {
+  public ImportResult run(ImportedCluster cluster, List<String> header) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
     for (List<String> path : draft.leafPaths()) {
@@ -100,8 +104,7 @@ public final class ClusterImport {
     }
     Set<String> replacedOptions = new TreeSet<>();
     cluster.nodes().forEach(node -> replacedOptions.addAll(node.replacedOptions()));
-    removeRejectedValues(draft, replacedOptions);
-    warnAboutIncompleteTopics(cluster);
+    Map<List<String>, String> rejected = removeRejectedValues(draft, replacedOptions);
     // Without this value, the compiler would derive a size limit from the disk size.
     boolean lacksSizeLimit = draft.valueAt(RETENTION_BYTES_PATH) == null;
     if (lacksSizeLimit) {
@@ -111,11 +114,10 @@ public final class ClusterImport {
       draft.addComment(
           "These settings were not imported, because the plugin generates their values: "
               + String.join(", ", replacedOptions) + ".",
-          SourceInventory.END_OF_FILE_PATH);
+          Note.END_OF_FILE);
     }
     Optional<ManifestModel> compiled = compiler.apply(draft.toYaml());
-    addCommentForRemovedAddresses(
-        cluster, compiled.map(ManifestModel::services).orElse(List.of()), draft);
+
     KafkaYamlDraft shortest =
         compiled.map(whole -> removeDefaults(draft, whole)).orElse(draft);
     if (lacksSizeLimit && shortest.valueAt(RETENTION_BYTES_PATH) != null) {
@@ -125,24 +127,50 @@ public final class ClusterImport {
     }
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     header.forEach(line -> shortest.addComment(line, List.of()));
-    return shortest.toYaml();
-  }
-
-  private void warnAboutIncompleteTopics(ImportedCluster cluster) {
-    for (String topic : cluster.topics().keySet()) {
-      cluster
-          .comments()
-          .getOrDefault(List.of(KafkaYamlComposer.SPEC, "topics", topic), List.of())
-          .forEach(warnings);
-    }
+    return compareWithSource(cluster, shortest, rejected);
   }
 
   /**
-   * Adds a comment that lists the client addresses of the old cluster for which no Service is
-   * generated.
+   * Compiles the finished draft, and compares the bundle with the old cluster.
+   *
+   * @param rejected the id of the rule that rejected each removed field
    */
-  private static void addCommentForRemovedAddresses(
-      ImportedCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
+  private ImportResult compareWithSource(
+      ImportedCluster cluster, KafkaYamlDraft draft, Map<List<String>, String> rejected) {
+    List<Difference> differences = new ArrayList<>();
+    Map<List<String>, String> unreported = new LinkedHashMap<>(rejected);
+    Optional<ManifestModel> bundle =
+        compiler.apply(draft.toYaml()).filter(model -> !model.clusters().isEmpty());
+    if (bundle.isPresent()) {
+      for (Difference difference :
+          ClusterComparison.compare(cluster.source(), WorkloadFacts.ofGenerated(bundle.get()))) {
+        String rule = unreported.remove(difference.path());
+        differences.add(rule == null ? difference : difference.withRule(rule));
+        if (COMMENTED_FIELDS.contains(difference.path())) {
+          draft.addComment(difference.text() + ".", difference.path());
+        }
+      }
+      findRemovedAddresses(cluster, bundle.get().services()).ifPresent(difference -> {
+        differences.add(difference);
+        draft.addComment(difference.text(), difference.path());
+      });
+    }
+    unreported.forEach((path, rule) -> differences.add(
+        new Difference(Harm.OTHER, path, "Values that were left out", String.join(".", path))
+            .withRule(rule)));
+    if (!cluster.canReuseDisks()) {
+      differences.add(new Difference(
+          Harm.DATA_LOSS,
+          List.of(),
+          "The new cluster starts with empty disks. To copy the records, see docs/migrating.md"));
+    }
+    cluster.notes().forEach(note -> note.toDifference().ifPresent(differences::add));
+    return new ImportResult(draft.toYaml(), differences, bundle.isPresent());
+  }
+
+  /** Lists the client addresses of the old cluster for which no Service is generated. */
+  private static Optional<Difference> findRemovedAddresses(
+      ImportedCluster cluster, List<Service> generated) {
     Set<String> ending = new LinkedHashSet<>(cluster.addresses());
     List<String> bootstrap = new ArrayList<>();
     for (Service service : generated) {
@@ -154,14 +182,15 @@ public final class ClusterImport {
         }
       }
     }
-    if (!ending.isEmpty()) {
-      draft.addComment(
-          "The new cluster has no Service for " + String.join(", ", ending) + "."
-              + (bootstrap.isEmpty()
-                  ? ""
-                  : " Point clients to " + String.join(" or ", bootstrap) + "."),
-          List.of(KafkaYamlComposer.SPEC, "listeners"));
+    if (ending.isEmpty()) {
+      return Optional.empty();
     }
+    String advice =
+        bootstrap.isEmpty() ? "" : " Point clients to " + String.join(" or ", bootstrap) + ".";
+    return Optional.of(new Difference(
+        Harm.CLIENTS,
+        List.of(KafkaYamlComposer.SPEC, "listeners"),
+        "The new cluster has no Service for " + String.join(", ", ending) + "." + advice));
   }
 
   /**
@@ -169,8 +198,11 @@ public final class ClusterImport {
    *
    * @param replacedOptions collects the names of the removed settings that the compiler generates
    *     itself
+   * @return the id of the rule that rejected each of the other removed fields
    */
-  private void removeRejectedValues(KafkaYamlDraft draft, Set<String> replacedOptions) {
+  private Map<List<String>, String> removeRejectedValues(
+      KafkaYamlDraft draft, Set<String> replacedOptions) {
+    Map<List<String>, String> rejected = new LinkedHashMap<>();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
       for (Finding finding : check.apply(draft.toYaml())) {
@@ -181,10 +213,20 @@ public final class ClusterImport {
         }
       }
       if (refused.isEmpty()) {
-        return;
+        break;
       }
-      refused.forEach((path, finding) -> replaceWithComment(path, finding, draft, replacedOptions));
+      refused.forEach((path, finding) -> {
+        String name = path.get(path.size() - 1);
+        if (isGenerated(name, finding, draft)) {
+          replacedOptions.add(name);
+        } else {
+          draft.addComment(describeRejection(name, draft.valueAt(path), finding), path);
+          rejected.put(path, finding.rule().id());
+        }
+        draft.remove(path);
+      });
     }
+    return rejected;
   }
 
   /**
@@ -195,28 +237,22 @@ public final class ClusterImport {
     return second.rule().equals(InputRules.PLAIN_SECRET) ? second : first;
   }
 
-  private void replaceWithComment(
-      List<String> path, Finding finding, KafkaYamlDraft draft, Set<String> replacedOptions) {
-    String name = path.get(path.size() - 1);
-    Object value = draft.valueAt(path);
-    draft.remove(path);
+  /** Returns whether a setting was rejected only because the compiler generates its equivalent. */
+  private static boolean isGenerated(String name, Finding finding, KafkaYamlDraft draft) {
     boolean isInOAuth = name.contains("oauthbearer")
         && draft.valueAt(List.of(KafkaYamlComposer.SPEC, "oauth")) != null;
     boolean isReplaced = finding.rule().equals(InputRules.COMPILER_MANAGED_PROPERTY)
         && (!name.matches(SECURITY_SETTINGS) || isInOAuth);
-    if (isReplaced || name.matches(TRANSLATED_SETTINGS)) {
-      replacedOptions.add(name);
-      return;
-    }
+    return isReplaced || name.matches(TRANSLATED_SETTINGS);
+  }
+
+  private static String describeRejection(String name, Object value, Finding finding) {
     boolean isShown =
         !(value instanceof Map<?, ?>) && !finding.rule().equals(InputRules.PLAIN_SECRET);
     String shown = isShown
         ? SecretMask.mask(name + ": " + Texts.shortenForDisplay(value.toString()), "", false)
         : name;
-    draft.addComment(
-        "Left out: " + shown + " (" + finding.rule().id() + ": " + finding.message() + ")", path);
-    warnings.accept("%s was not imported, so kafka.yaml differs from the old cluster (%s: %s)."
-        .formatted(String.join(".", path), finding.rule().id(), finding.message()));
+    return "Left out: " + shown + " (" + finding.rule().id() + ": " + finding.message() + ")";
   }
 
   /** Returns the path of the nearest optional field at or above a JSON pointer. */
@@ -233,7 +269,8 @@ public final class ClusterImport {
   private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft, ManifestModel fullModel) {
     KafkaYamlDraft shortest = draft;
     for (List<String> path : draft.leafPaths()) {
-      if (path.get(0).equals(KafkaYamlComposer.SPEC) && !BULK_FIELDS.contains(path.get(1))) {
+      if (path.get(0).equals(KafkaYamlComposer.SPEC)
+          && !KafkaYamlDraft.BULK_FIELDS.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
         Optional<ManifestModel> other = compiler.apply(shorter.toYaml());
         if (other.isPresent() && areBundlesEquivalent(fullModel, other.get(), path)) {
@@ -278,13 +315,7 @@ public final class ClusterImport {
       String value = node.effectiveConfig().value(name).orElse("");
       options.put(
           name,
-          node.effectiveConfig()
-              .catalogue()
-              .findBrokerProperty(name)
-              .filter(
-                  option -> value.indexOf('$') < 0 && option.findProblem(value).isEmpty())
-              .map(option -> option.normalize(value))
-              .orElse(value));
+          Settings.normalize(node.effectiveConfig().catalogue().findBrokerProperty(name), value));
     }
     return options;
   }

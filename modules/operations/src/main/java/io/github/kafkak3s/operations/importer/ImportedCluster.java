@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
-import java.util.LinkedHashMap;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param addresses the Service addresses that clients can use, as {@code name:port}
  * @param users the users in kafka.yaml form, keyed by name
  * @param topics the topics in kafka.yaml form, keyed by name
- * @param comments comments about changed or unsupported settings, keyed by field path
+ * @param notes the comments about changed or unsupported settings
+ * @param source the facts of the old cluster, which the compiled kafka.yaml is compared with
  */
 public record ImportedCluster(
     String name,
@@ -30,7 +31,8 @@ public record ImportedCluster(
     List<String> addresses,
     Map<String, Map<String, Object>> users,
     Map<String, Map<String, Object>> topics,
-    Map<List<String>, List<String>> comments) {
+    List<Note> notes,
+    ClusterFacts source) {
   static final String CLUSTER_ID = "clusterId";
 
   /**
@@ -81,18 +83,15 @@ public record ImportedCluster(
 
   public ImportedCluster withLocation(String location) {
     return new ImportedCluster(
-        name, namespace, location, fields, nodes, listeners, addresses, users, topics, comments);
+        name, namespace, location, fields, nodes, listeners, addresses, users, topics, notes,
+        source);
   }
 
-  /** Returns a copy with additional comments to write at the end of kafka.yaml. */
-  public ImportedCluster withClosingComments(List<String> texts) {
-    Map<List<String>, List<String>> all = new LinkedHashMap<>(comments);
-    all.merge(
-        SourceInventory.END_OF_FILE_PATH,
-        texts,
-        (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
+  /** Returns a copy with additional notes. */
+  public ImportedCluster withNotes(List<Note> added) {
+    List<Note> all = Stream.concat(notes.stream(), added.stream()).toList();
     return new ImportedCluster(
-        name, namespace, location, fields, nodes, listeners, addresses, users, topics, all);
+        name, namespace, location, fields, nodes, listeners, addresses, users, topics, all, source);
   }
 
   /** Returns whether kafka.yaml can reuse the disks of the cluster. */

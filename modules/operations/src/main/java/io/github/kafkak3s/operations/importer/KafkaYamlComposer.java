@@ -25,7 +25,8 @@ final class KafkaYamlComposer {
   static final String CONFIG = "config";
   static final String RETENTION_BYTES = "log.retention.bytes";
   private static final List<String> METADATA = List.of("metadata");
-  private static final Set<String> SECURITY_FIELDS = Set.of("tls", "authentication");
+  private static final Set<String> SECURITY_FIELDS =
+      Set.of("tls", "authentication", "networkPolicy");
   private static final String POOLS = "nodePools";
   private static final String LISTENERS = "listeners";
   private static final String CLASS_NAME_SETTINGS =
@@ -92,9 +93,7 @@ final class KafkaYamlComposer {
     cluster
         .topics()
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
-    cluster
-        .comments()
-        .forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
+    cluster.notes().forEach(note -> draft.addComment(note.toComment(), note.path()));
     return draft;
   }
 

@@ -9,9 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** A mutable kafka.yaml under construction. Values and comments are addressed by key path. */
 final class KafkaYamlDraft {
+  private static final int MAX_TOPIC_OR_USER_COMMENTS = 5;
+
+  /** The kafka.yaml fields that can have hundreds of entries. */
+  static final Set<String> BULK_FIELDS = Set.of("topics", "users");
+
   private final Map<String, Object> tree = new LinkedHashMap<>();
   private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
   private final Set<List<String>> declared = new HashSet<>();
@@ -98,7 +104,29 @@ final class KafkaYamlDraft {
   }
 
   String toYaml() {
-    return CommentedYamlWriter.write(tree, remarks);
+    return CommentedYamlWriter.write(tree, shortenedComments());
+  }
+
+  /**
+   * Returns the comments, but only those of the first few topics and users, to keep the file
+   * readable.
+   */
+  private Map<List<String>, List<String>> shortenedComments() {
+    Map<List<String>, List<String>> shown = new LinkedHashMap<>(remarks);
+    for (String field : new TreeSet<>(BULK_FIELDS)) {
+      List<List<String>> hidden = remarks.keySet().stream()
+          .filter(path -> path.size() > 2 && path.get(1).equals(field))
+          .skip(MAX_TOPIC_OR_USER_COMMENTS)
+          .toList();
+      hidden.forEach(shown::remove);
+      if (!hidden.isEmpty()) {
+        shown.put(
+            List.of(KafkaYamlComposer.SPEC, field, ""),
+            List.of("The output of init lists further differences in these %s (%s more)."
+                .formatted(field, hidden.size())));
+      }
+    }
+    return shown;
   }
 
   @SuppressWarnings("unchecked")

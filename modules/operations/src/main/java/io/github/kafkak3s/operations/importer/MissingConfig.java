@@ -139,12 +139,12 @@ final class MissingConfig {
       String it = all.size() == 1 ? "it" : "them";
       remarks.add("The Kafka settings are incomplete, because the manifests do not contain "
           + String.join(", ", all) + ". Add " + it
-          + " to the manifests and run init again, or write the settings here. To export"
+          + " to the manifests and run init again, or write the settings under config. To export"
           + " objects, use kubectl get -o yaml or kubectl kustomize.");
     }
     if (!onDisks.isEmpty()) {
       remarks.add("The manifests do not contain the files in " + String.join(", ", onDisks)
-          + ", which are on a volume. Copy their Kafka settings here.");
+          + ", which are on a volume. Copy their Kafka settings to config.");
     }
     return remarks;
   }

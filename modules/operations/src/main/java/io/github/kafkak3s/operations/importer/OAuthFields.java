@@ -4,7 +4,6 @@ import io.github.kafkak3s.compiler.cluster.OAuth;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /** Builds the {@code oauth} field from the brokers' token validation settings. */
 final class OAuthFields {
@@ -17,14 +16,10 @@ final class OAuthFields {
    * and returns an empty map.
    */
   static Map<String, Object> of(
-      String issuer,
-      String audience,
-      String jwksUrl,
-      String claim,
-      BiConsumer<String, List<String>> remarks) {
+      String issuer, String audience, String jwksUrl, String claim, Notes notes) {
     String known = issuer.isEmpty() ? OAuth.issuerOf(jwksUrl).orElse("") : issuer;
     if (known.isEmpty() || audience.isEmpty() || jwksUrl.isEmpty()) {
-      remarks.accept(
+      notes.explain(
           "OAuth was not imported, because the manifests do not specify %s. To accept OAuth tokens, set oauth: {issuer: %s, audience: %s}."
               .formatted(
                   jwksUrl.isEmpty()

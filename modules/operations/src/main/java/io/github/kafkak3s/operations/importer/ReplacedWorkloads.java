@@ -84,12 +84,12 @@ final class ReplacedWorkloads {
    * Returns the comments for the end of the imported kafka.yaml, which account for every source
    * object.
    */
-  static List<String> buildClosingComments(
+  static List<Note> buildClosingComments(
       ManifestModel bundle, KafkaCluster cluster, ImportedCluster imported) {
     return new ReplacedWorkloads(bundle, cluster, imported).buildClosingComments();
   }
 
-  private List<String> buildClosingComments() {
+  private List<Note> buildClosingComments() {
     // If another workload also uses an object, kafka.yaml does not replace that object.
     Set<K8sObject> shared = new HashSet<>();
     List<Workload> own = cluster.workloads();

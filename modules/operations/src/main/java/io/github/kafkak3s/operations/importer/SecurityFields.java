@@ -2,9 +2,9 @@ package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 
 /** Builds the TLS and authentication fields. Keys and passwords are never copied. */
 final class SecurityFields {
@@ -19,22 +19,20 @@ final class SecurityFields {
    * Adds the TLS and authentication fields that the listeners need, and returns the listeners that
    * can be imported without giving any client more access than before.
    *
-   * @param hasAuthorizer whether the source cluster enforced ACLs
-   * @param hasUsers whether users with ACLs are declared; kafka.yaml then needs authentication even
-   *     if no listener required it
+   * @param isOpen whether clients had full access without authentication
    * @param oauth the {@code oauth} field; empty if unknown
    */
   static List<ImportedListener> addSecurityFields(
       List<ImportedListener> listeners,
-      boolean hasAuthorizer,
-      boolean hasUsers,
+      boolean isOpen,
       Map<String, Object> oauth,
       String cluster,
       Map<String, Object> fields,
-      BiConsumer<String, List<String>> remarks) {
-    if (listeners.stream().anyMatch(ImportedListener::isEncrypted)) {
+      Notes notes) {
+    if (!isOpen || listeners.stream().anyMatch(ImportedListener::isEncrypted)) {
       fields.put("tls", Map.of("secret", cluster + "-tls"));
-      remarks.accept(
+      notes.report(
+          Harm.CLIENTS,
           "The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.",
           List.of("spec", "tls"));
     }
@@ -49,38 +47,33 @@ final class SecurityFields {
       if (mechanisms.contains(OAUTH_MECHANISM)) {
         fields.put("oauth", oauth);
       }
-      remarks.accept(
+      notes.report(
+          Harm.CLIENTS,
           "Passwords were not imported. Each client gets the permissions that are listed under users.",
           AUTHENTICATION);
-      listeners.forEach(listener -> addCommentIfClientsMustChange(listener, mechanisms, remarks));
-    } else if (hasUsers) {
+      listeners.forEach(listener -> addCommentIfClientsMustChange(listener, mechanisms, notes));
+    } else if (!isOpen) {
       fields.put("authentication", "scram-sha-512");
-      remarks.accept(
-          "No listener had authentication, so no client could connect as one of the users. In the new cluster, the users connect by SASL_SSL with %s. Passwords were not imported."
+      notes.explain(
+          "Without authentication, every client would gain full access. Clients therefore connect as one of the users, by SASL_SSL with %s."
               .formatted(SCRAM_MECHANISM),
-          AUTHENTICATION);
-    } else if (hasAuthorizer) {
-      remarks.accept(
-          "The authorizer was not imported, because no listener had authentication. Every"
-              + " client therefore has full access. To restrict access, add the fields"
-              + " authentication and users.",
           AUTHENTICATION);
     }
     return listeners.stream()
         .filter(listener -> {
-          boolean isOpen = !listener.unsupportedAccess().isEmpty();
-          if ((isAuthenticated || hasUsers) && hasAuthorizer && !listener.isAuthenticated()) {
-            remarks.accept(
+          boolean isUnsupported = !listener.unsupportedAccess().isEmpty();
+          if (!isOpen && !listener.isAuthenticated()) {
+            notes.explain(
                 "Left out: " + listener.name() + ", port " + listener.port()
                     + ". This listener had no authentication, and only ACLs restricted its clients."
                     + " With authentication: none, they would have full access.",
                 LISTENERS);
             return false;
           }
-          if ((isOpen || !listener.expose().isEmpty()) && !listener.isEncrypted()) {
-            remarks.accept(
+          if ((isUnsupported || !listener.expose().isEmpty()) && !listener.isEncrypted()) {
+            notes.explain(
                 "Left out: "
-                    + (isOpen
+                    + (isUnsupported
                         ? "the external listener " + listener.unsupportedAccess()
                         : listener.name() + " with expose: "
                             + CommentedYamlWriter.toFlowStyle(listener.expose()))
@@ -88,8 +81,8 @@ final class SecurityFields {
                 LISTENERS);
             return false;
           }
-          if (isOpen) {
-            remarks.accept(
+          if (isUnsupported) {
+            notes.explain(
                 ExposeFields.unexposedListenerComment(listener.unsupportedAccess(), true),
                 LISTENERS);
           }
@@ -118,16 +111,14 @@ final class SecurityFields {
 
   /** Adds a comment if a listener's clients must change their security settings. */
   private static void addCommentIfClientsMustChange(
-      ImportedListener listener,
-      List<String> mechanisms,
-      BiConsumer<String, List<String>> remarks) {
+      ImportedListener listener, List<String> mechanisms, Notes notes) {
     boolean isSame = listener.isSasl()
         ? listener.protocol().isEncrypted()
             && !listener.mechanisms().isEmpty()
             && mechanisms.containsAll(listener.mechanisms())
         : mechanisms.isEmpty();
     if (listener.isAuthenticated() && !isSame) {
-      remarks.accept(
+      notes.explain(
           "The clients of %s used %s. In the new cluster, they need SASL_SSL with %s."
               .formatted(
                   listener.name(),

@@ -3,7 +3,7 @@ package io.github.kafkak3s.operations.importer;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import java.util.ArrayList;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * does not recognize is never dropped silently.
  */
 final class SourceInventory {
-  /** The key path under which comments appear at the end of the file. */
-  static final List<String> END_OF_FILE_PATH = List.of("");
+  /** Above this number of replaced objects of a kind, their unread fields share one comment. */
+  private static final int MAX_SEPARATE_OBJECTS = 3;
 
   /** The fields that identify an object, or that the API server and deployment tools add. */
   private static final String IGNORED_TOP_LEVEL_FIELDS = "apiVersion kind status";
@@ -76,32 +76,30 @@ final class SourceInventory {
    * Returns the comments for the end of kafka.yaml. Call this method only after all source objects
    * have been read.
    */
-  List<String> buildClosingComments() {
-    List<String> remarks = new ArrayList<>();
-    addListComment(
-        "This file replaces these objects",
-        replaced.stream().map(this::describeObject).toList(),
-        remarks);
+  List<Note> buildClosingComments() {
+    Notes notes = new Notes();
+    replaced.forEach(
+        object -> notes.listItem("This file replaces these objects", describeObject(object)));
+    Map<String, Long> countByKind =
+        replaced.stream().collect(Collectors.groupingBy(K8sObject::kind, Collectors.counting()));
     for (K8sObject object : replaced) {
-      List<String> unread = fields.unreadPaths(object.node()).stream()
-          .map(path -> path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""))
-          .toList();
-      addListComment(
-          "Fields that were not imported from " + describeObject(object), unread, remarks);
+      String owner = countByKind.get(object.kind()) > MAX_SEPARATE_OBJECTS
+          ? object.kind() + " objects"
+          : describeObject(object);
+      for (String path : fields.unreadPaths(object.node())) {
+        notes.reportItem(
+            Harm.OTHER,
+            "Fields that were not imported from " + owner,
+            path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""));
+      }
     }
-    addListComment("Environment variables that were not imported", List.copyOf(variables), remarks);
-    List<String> others = set.objects().stream()
+    variables.forEach(
+        name -> notes.reportItem(Harm.OTHER, "Environment variables that were not imported", name));
+    set.objects().stream()
         .filter(object -> !replaced.contains(object))
-        .map(this::describeObject)
-        .toList();
-    addListComment("Objects that were not imported", others, remarks);
-    return remarks;
-  }
-
-  private static void addListComment(String heading, List<String> items, List<String> remarks) {
-    if (!items.isEmpty()) {
-      remarks.add(heading + ": " + String.join(", ", items) + ".");
-    }
+        .forEach(
+            object -> notes.listItem("Objects that were not imported", describeObject(object)));
+    return notes.toList();
   }
 
   /**

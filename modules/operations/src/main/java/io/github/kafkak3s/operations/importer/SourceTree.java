@@ -9,6 +9,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,31 +22,34 @@ public final class SourceTree {
   private SourceTree() {}
 
   /**
-   * Returns the Kafka clusters. If only one directory contains Kafka, the objects of all other
-   * directories are merged into that directory's manifests, so that topics and users are found
-   * wherever they are kept.
+   * Returns the Kafka clusters. If only one directory contains Kafka workloads, the objects of all
+   * other directories are merged into that directory's manifests, so that topics and users are
+   * found wherever they are kept.
    *
    * @param directories the manifests of each directory or Kustomize overlay
    */
   public static List<ImportedCluster> findClusters(
       List<ManifestSet> directories, OptionCatalogues catalogues) {
-    List<ManifestModel> withKafka = directories.stream()
+    List<ManifestModel> models = directories.stream()
         .map(set -> ManifestModel.of(set, LintContext.NONE, catalogues))
-        .filter(model -> !model.clusters().isEmpty()
-            || model.set().objects().stream().anyMatch(StrimziCluster::isKafka))
         .toList();
-    if (withKafka.size() == 1 && directories.size() > 1) {
-      ManifestSet merged = merge(withKafka.get(0).set(), directories);
-      withKafka = List.of(ManifestModel.of(merged, LintContext.NONE, catalogues));
-    }
+    List<ManifestModel> withKafka =
+        models.stream().filter(SourceTree::definesKafka).toList();
+    StrimziTree strimzi = new StrimziTree(directories, catalogues);
     List<ImportedCluster> clusters = new ArrayList<>();
-    for (ManifestModel model : withKafka) {
+    for (ManifestModel own : withKafka) {
+      boolean isMerged =
+          withKafka.size() == 1 && directories.size() > 1 && !own.clusters().isEmpty();
+      ManifestModel model = isMerged
+          ? ManifestModel.of(merge(own.set(), directories), LintContext.NONE, catalogues)
+          : own;
       ManifestSet set = model.set();
-      List<String> remarks = describeUnreadInput(set, directories);
+      List<Note> unread = describeUnreadInput(set, directories);
       Stream.concat(
               WorkloadClusters.readClusters(model).stream(),
-              StrimziClusters.readClusters(set).stream())
-          .map(cluster -> cluster.withClosingComments(remarks))
+              strimzi.readClusters(own.set()).stream())
+          .map(cluster ->
+              cluster.withNotes(reportOtherTopicScripts(cluster, models)).withNotes(unread))
           // Kustomize overlays share the source location of their base, so identify each cluster by
           // its overlay directory.
           .map(cluster ->
@@ -53,6 +57,29 @@ public final class SourceTree {
           .forEach(clusters::add);
     }
     return clusters;
+  }
+
+  private static boolean definesKafka(ManifestModel model) {
+    return !model.clusters().isEmpty()
+        || model.set().objects().stream().anyMatch(StrimziCluster::isKafka);
+  }
+
+  /**
+   * Reports the topics that scripts create in directories without Kafka workloads, unless they were
+   * imported.
+   */
+  private static List<Note> reportOtherTopicScripts(
+      ImportedCluster cluster, List<ManifestModel> models) {
+    Notes notes = new Notes();
+    models.stream()
+        .filter(model -> model.clusters().isEmpty())
+        .flatMap(model -> model.scriptedTopics().stream())
+        .filter(topic -> topic.name().filter(cluster.topics()::containsKey).isEmpty())
+        .forEach(topic -> notes.reportItem(
+            Harm.MISSING,
+            "Topics that scripts create, possibly in another cluster",
+            topic.name().orElse("unknown name") + " (" + topic.object().file() + ")"));
+    return notes.toList();
   }
 
   /**
@@ -72,7 +99,7 @@ public final class SourceTree {
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
-  private static List<String> describeUnreadInput(
+  private static List<Note> describeUnreadInput(
       ManifestSet imported, List<ManifestSet> directories) {
     Set<SourceLocation> read = Stream.concat(
             imported.objects().stream(), imported.strimziSiblings().members().stream())
@@ -88,14 +115,15 @@ public final class SourceTree {
           .map(YamlNode::file)
           .forEach(files::add);
     }
-    List<String> remarks = new ArrayList<>();
-    if (!files.isEmpty()) {
-      remarks.add("Files with content that was not imported: " + String.join(", ", files) + ".");
-    }
+    Notes notes = new Notes();
+    files.forEach(file -> notes.listItem("Files with content that was not imported", file));
     imported
         .kustomizeOutcome()
         .unresolved()
-        .forEach(gap -> remarks.add(WorkloadClusters.describeUnresolvedConstruct(gap)));
-    return remarks;
+        .forEach(gap -> notes.report(
+            Harm.NOT_COMPARED,
+            WorkloadClusters.describeUnresolvedConstruct(gap),
+            Note.END_OF_FILE));
+    return notes.toList();
   }
 }

@@ -6,6 +6,7 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
@@ -14,6 +15,9 @@ import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
+import io.github.kafkak3s.operations.importer.comparison.AccessFacts;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
+import io.github.kafkak3s.operations.importer.comparison.StrimziFacts;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -42,31 +46,25 @@ final class StrimziClusters {
   private static final String DEFAULT_OPERATOR_FIELDS =
       "entityOperator={} entityOperator/(topic|user)Operator={}";
 
+  private final StrimziModel model;
   private final StrimziCluster cluster;
   private final K8sObject kafka;
   private final YamlNode spec;
-  private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
+  private final Notes notes = new Notes();
   private final SourceInventory inventory;
   private final ConsumedFields source;
 
-  private StrimziClusters(ManifestSet set, StrimziCluster cluster) {
-    this.cluster = cluster;
+  private StrimziClusters(ManifestSet set, StrimziModel model) {
+    this.model = model;
+    this.cluster = model.resources();
     this.kafka = cluster.kafka();
     this.spec = cluster.spec();
-    this.inventory = new SourceInventory(set, kafka.namespace());
+    this.inventory = new SourceInventory(set, cluster.namespace());
     this.source = inventory.fields();
   }
 
-  static List<ImportedCluster> readClusters(ManifestSet set) {
-    return StrimziCluster.findAllIn(set.objects()).stream()
-        .map(cluster -> cluster.withMembersFrom(set.strimziSiblings().members()))
-        .map(cluster -> new StrimziClusters(set, cluster).readCluster())
-        .filter(cluster -> !cluster.nodes().isEmpty())
-        .toList();
-  }
-
-  private void addComment(String text, List<String> path) {
-    remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(text);
+  static ImportedCluster read(ManifestSet set, StrimziModel model) {
+    return new StrimziClusters(set, model).readCluster();
   }
 
   private ImportedCluster readCluster() {
@@ -81,46 +79,54 @@ final class StrimziClusters {
     source.consumeMatching(
         kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
     List<ImportedNode> nodes = readNodes();
-    YamlNode authorization = spec.at("authorization");
-    List<K8sObject> declared = cluster.appliedUsers();
-    StrimziListeners read = new StrimziListeners(source, nodes, this::addComment);
+    AccessFacts access = new StrimziAccess(cluster, source, notes).read();
+    StrimziListeners read = new StrimziListeners(source, nodes, notes);
     List<ImportedListener> listeners = SecurityFields.addSecurityFields(
-        read.read(spec),
-        authorization != null,
-        authorization != null && !declared.isEmpty(),
-        read.readOAuthFields(spec),
-        kafka.name(),
-        fields,
-        this::addComment);
+        read.read(spec), access.isOpen(), read.readOAuthFields(spec), kafka.name(), fields, notes);
+    String namespace = cluster.namespace().isEmpty() ? kafka.name() : cluster.namespace();
+    listeners = NetworkRestrictions.of(cluster).apply(listeners, namespace, fields, notes);
     Map<String, Map<String, Object>> users = Map.of();
     if (fields.get("authentication") instanceof String authentication) {
-      users = new StrimziUsers(source).read(authentication, authorization, declared);
-      declared.forEach(inventory::markReplaced);
-    } else if (!declared.isEmpty()) {
-      addComment(
-          "Left out, since no listener had authentication: the users %s."
-              .formatted(
-                  String.join(", ", declared.stream().map(K8sObject::name).toList())),
-          List.of("spec", "users"));
+      users = UserFields.of(access);
+      cluster.appliedUsers().forEach(user -> markUserReplaced(user, authentication));
+    } else {
+      access
+          .users()
+          .keySet()
+          .forEach(user -> notes.listItem(
+              "Users that were left out, because no listener had authentication", user));
     }
     if (kafka.node().at("spec", "kafkaExporter") != null) {
-      addComment("To run a metrics exporter, add metrics: {}.", SPEC);
+      notes.explain("To run a metrics exporter, add metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = readTopics();
-    inventory
-        .buildClosingComments()
-        .forEach(text -> addComment(text, SourceInventory.END_OF_FILE_PATH));
+
     return new ImportedCluster(
-        kafka.name(),
-        kafka.namespace(),
-        kafka.location().toString(),
-        fields,
-        nodes,
-        listeners,
-        bootstrapAddresses(),
-        users,
-        topics,
-        remarks);
+            kafka.name(),
+            cluster.namespace(),
+            kafka.location().toString(),
+            fields,
+            nodes,
+            listeners,
+            bootstrapAddresses(),
+            users,
+            topics,
+            notes.toList(),
+            StrimziFacts.of(model, access))
+        .withNotes(inventory.buildClosingComments());
+  }
+
+  private void markUserReplaced(K8sObject user, String authentication) {
+    inventory.markReplaced(user);
+    String type = user.node().textAt("spec", "authentication", "type");
+    if (StrimziListeners.toAuthentication(type).filter(authentication::equals).isPresent()) {
+      source.consume(user.node(), "spec", "authentication", "type");
+    } else if (!type.isEmpty()) {
+      notes.reportItem(
+          Harm.CLIENTS,
+          "Users whose authentication was %s and is now %s".formatted(type, authentication),
+          user.name());
+    }
   }
 
   /** Returns the addresses of the bootstrap Service that the operator creates. */
@@ -144,7 +150,7 @@ final class StrimziClusters {
     Optional<KafkaRelease> release = KafkaReleases.find(version);
     KafkaRelease nearest = release.orElseGet(() -> KafkaReleases.suggestionFor(version));
     if (release.isEmpty()) {
-      addComment(
+      notes.explain(
           version.isEmpty()
               ? "The manifests do not set a Kafka version, so this is the newest supported release."
               : "Kafka " + version
@@ -156,10 +162,10 @@ final class StrimziClusters {
 
   private List<ImportedNode> readNodes() {
     Map<String, String> options = source.consumeStringMap(spec, "config");
-    List<StrimziPool> pools = cluster.nodePools();
+    List<StrimziPool> pools = cluster.usesNodePools() ? cluster.nodePools() : List.of();
     List<ImportedNode> nodes = new ArrayList<>();
     if (pools.isEmpty()) {
-      addComment(
+      notes.explain(
           !cluster.usesZooKeeper()
               ? "The manifests have no KafkaNodePool for this cluster. Check and correct the"
                   + " replicas and the storage."
@@ -203,10 +209,11 @@ final class StrimziClusters {
       List<ImportedNode> nodes) {
     YamlNode pool = nodePool.spec();
     source.consumeMatching(pool, "replicas roles storage/type");
-    // The brokers of a cluster without node pools become combined nodes.
-    Set<Role> roles = nodePool.isInline() || nodePool.roles().isEmpty()
-        ? EnumSet.allOf(Role.class)
-        : nodePool.roles();
+    // The brokers of a cluster with ZooKeeper or without node pools become combined nodes.
+    Set<Role> roles =
+        nodePool.isInline() || cluster.usesZooKeeper() || nodePool.roles().isEmpty()
+            ? EnumSet.allOf(Role.class)
+            : nodePool.roles();
     YamlNode resources = pool.at("resources") == null ? spec : pool;
     String heap = source.consumeText(pool, "jvmOptions", "-Xmx");
     String heapOfAll = source.consumeText(spec, "jvmOptions", "-Xmx");
@@ -215,7 +222,7 @@ final class StrimziClusters {
     }
     PoolProperties shape = new PoolProperties(
         roles,
-        readDisk(nodePool, nodePool.isInline() ? "" : "kafka-log<id>"),
+        readDisk(nodePool, nodePool.isInline() || cluster.usesZooKeeper() ? "" : "kafka-log<id>"),
         Map.of(
             "requests", source.consumeStringMap(resources, "resources", "requests"),
             "limits", source.consumeStringMap(resources, "resources", "limits")),
@@ -260,15 +267,13 @@ final class StrimziClusters {
   private Map<String, Map<String, Object>> readTopics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
     for (StrimziTopic topic : cluster.appliedTopics()) {
-      if (topics.putIfAbsent(topic.name(), TopicImporter.toFields(topic.toDeclaredTopic()))
-          != null) {
-        continue;
-      }
+      topics.put(topic.name(), TopicImporter.toFields(topic.toDeclaredTopic()));
       inventory.markReplaced(topic.object());
       source.consumeMatching(topic.object().node(), "spec/(topicName|partitions|replicas|config)");
       for (String field : List.of("partitions", "replicas")) {
         if (topic.hasUnreadableCount(field)) {
-          addComment(
+          notes.report(
+              Harm.NOT_COMPARED,
               "Left out: spec.%s of %s, which is not a number."
                   .formatted(field, topic.object().displayName()),
               List.of("spec", "topics", topic.name()));

@@ -2,10 +2,12 @@ package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.importer.ExposeFields.Address;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.ListenerFacts;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
+import io.github.kafkak3s.operations.importer.comparison.StrimziFacts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,56 +15,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
  * Reads the listeners of a Strimzi {@code Kafka} resource, including their advertised addresses.
  */
 final class StrimziListeners {
-  private static final Set<String> INTERNAL_TYPES = Set.of("internal", "cluster-ip");
+
   private static final int HTTPS = 443;
   private static final List<String> ADDRESS_FIELDS =
       List.of("broker", "host", "advertisedHost", "advertisedPort", "nodePort");
 
   private final ConsumedFields source;
   private final List<ImportedNode> nodes;
-  private final BiConsumer<String, List<String>> remarks;
+  private final Notes notes;
 
-  StrimziListeners(
-      ConsumedFields source, List<ImportedNode> nodes, BiConsumer<String, List<String>> remarks) {
+  StrimziListeners(ConsumedFields source, List<ImportedNode> nodes, Notes notes) {
     this.source = source;
     this.nodes = nodes;
-    this.remarks = remarks;
+    this.notes = notes;
   }
 
   List<ImportedListener> read(YamlNode kafka) {
     List<ImportedListener> listeners = new ArrayList<>();
     for (YamlNode listener : kafka.itemsAt("listeners")) {
-      String name = source.consumeText(listener, "name");
+      source.consumeMatching(listener, "name port tls");
+      ListenerFacts facts = StrimziFacts.readListener(listener);
       String type = source.consumeText(listener, "type");
-      int port = Digits.parseOrMinusOne(source.consumeText(listener, "port"), 5);
+
       String login = listener.textAt("authentication", "type");
       toAuthentication(login).ifPresent(same -> source.consume(listener, "authentication", "type"));
-      boolean isSasl = !login.isEmpty() && !login.equals("tls");
-      boolean isEncrypted =
-          source.consumeText(listener, "tls").equals("true") || login.equals("tls");
-      SecurityProtocol protocol = SecurityProtocol.of(isEncrypted, isSasl);
-      boolean isInside = INTERNAL_TYPES.contains(type);
+      boolean isInside = !facts.isExternal();
       String addresses = isInside ? "" : describeAddresses(listener);
       Map<String, Object> expose =
           isInside ? Map.of() : readExposeFields(listener, type, addresses);
       consumeAddressFields(listener, expose);
-      if (port > 0) {
+      if (facts.port() > 0) {
         listeners.add(new ImportedListener(
-            name,
-            port,
-            protocol,
-            saslMechanismsFor(login),
-            login.equals("tls"),
+            facts.name(),
+            facts.port(),
+            facts.protocol(),
+            facts.mechanisms(),
+            facts.requiresCertificate(),
             expose.isEmpty() ? "" : readCertificateSecretName(listener),
             expose,
-            isInside || !expose.isEmpty() ? "" : name + ", " + type + addresses));
+            isInside || !expose.isEmpty() ? "" : facts.name() + ", " + type + addresses));
       }
     }
     return listeners;
@@ -83,26 +80,25 @@ final class StrimziListeners {
     return own.textAt("secretName");
   }
 
-  private static List<String> saslMechanismsFor(String authenticationType) {
-    return switch (authenticationType) {
-      case "scram-sha-512" -> List.of("SCRAM-SHA-512");
-      case "oauth" -> List.of("OAUTHBEARER");
-      default -> List.of();
-    };
-  }
-
   /** Returns the {@code oauth} field for the first listener that uses OAuth. */
   Map<String, Object> readOAuthFields(YamlNode kafka) {
     for (YamlNode listener : kafka.itemsAt("listeners")) {
       YamlNode authentication = listener.at("authentication");
       if (authentication != null && authentication.textAt("type").equals("oauth")) {
+        if (authentication.at("customClaimCheck") != null
+            || authentication.at("userNamePrefix") != null) {
+          notes.explain(
+              "OAuth was not imported, because without customClaimCheck and userNamePrefix, other tokens would be accepted for a user.",
+              List.of("spec", "authentication"));
+          return Map.of();
+        }
         boolean checksAudience = authentication.textAt("checkAudience").equals("true");
         Map<String, Object> oauth = OAuthFields.of(
             authentication.textAt("validIssuerUri"),
             checksAudience ? authentication.textAt("clientId") : "",
             authentication.textAt("jwksEndpointUri"),
             authentication.textAt("userNameClaim"),
-            remarks);
+            notes);
         if (!oauth.isEmpty()) {
           List.of(
                   "type",
@@ -136,7 +132,8 @@ final class StrimziListeners {
       if (host.isEmpty()) {
         return Map.of();
       }
-      remarks.accept(
+      notes.report(
+          Harm.CLIENTS,
           "The brokers get new host names under %s. Add those names to DNS and to the certificates%s."
               .formatted(host, addresses),
           List.of("spec", "listeners"));

@@ -9,10 +9,11 @@ import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.ContainerScript;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -30,17 +31,16 @@ final class TopicImporter {
   private static final List<String> UNSUPPORTED_COMMANDS = List.of(
       "kafka-topics --alter", "kafka-topics --delete", "kafka-configs --alter", "rpk topic create");
 
-  private final Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
-  private final BiConsumer<String, List<String>> remarks;
+  private final Map<String, DeclaredTopic> topics = new LinkedHashMap<>();
+  private final Notes notes;
 
-  private TopicImporter(BiConsumer<String, List<String>> remarks) {
-    this.remarks = remarks;
+  private TopicImporter(Notes notes) {
+    this.notes = notes;
   }
 
-  /** Returns the topics in kafka.yaml form, keyed by name. */
-  static Map<String, Map<String, Object>> readTopics(
-      ManifestModel bundle, KafkaCluster cluster, BiConsumer<String, List<String>> remarks) {
-    TopicImporter created = new TopicImporter(remarks);
+  /** Returns the topics whose names are known. */
+  static List<DeclaredTopic> readTopics(ManifestModel bundle, KafkaCluster cluster, Notes notes) {
+    TopicImporter created = new TopicImporter(notes);
     bundle.topicCalls().stream()
         .filter(call -> targetsCluster(cluster, call, bundle))
         .forEach(created::addTopicFromCommand);
@@ -50,11 +50,11 @@ final class TopicImporter {
       String pattern = "\\s|" + Pattern.quote(separator.length() == 1 ? separator : ",");
       for (String topic :
           node.environment().knownValue(CREATE_TOPICS_VARIABLE).orElse("").split(pattern, -1)) {
-        created.addTopicFromVariable(topic.split(":", 4));
+        created.addTopicFromVariable(node.workload().object(), topic.split(":", 4));
       }
     }
     bundle.workloads().forEach(workload -> created.reportUnsupportedCommands(bundle, workload));
-    return created.topics;
+    return List.copyOf(created.topics.values());
   }
 
   /**
@@ -78,44 +78,61 @@ final class TopicImporter {
       ContainerScript.findCommandsContaining(bundle.set(), workload, words).stream()
           // Skip the commands that create SCRAM users, because those users are imported separately.
           .filter(call -> !call.text().contains("SCRAM-SHA-"))
-          .forEach(call -> remarks.accept(
-              "Could not evaluate a call of %s (%s). Compare it with this file manually."
+          .forEach(call -> notes.report(
+              Harm.NOT_COMPARED,
+              "Could not evaluate a call of %s (%s). Compare it with kafka.yaml manually."
                   .formatted(words[0], call.location()),
               List.of("spec")));
     }
   }
 
-  private void addTopicFromVariable(String... fields) {
-    Map<String, Object> topic = new LinkedHashMap<>();
-    List<String> names = List.of("", "partitions", "replicationFactor");
-    for (int i = 1; i < fields.length; i++) {
-      if (fields[i].isEmpty()) {
-        continue;
-      }
-      if (i < names.size()) {
-        topic.put(names.get(i), KafkaYamlComposer.parseScalar(fields[i]));
-      } else {
-        topic.put("config", Map.of("cleanup.policy", fields[i]));
-      }
+  private void addTopicFromVariable(K8sObject workload, String... fields) {
+    String name = fields[0];
+    if (name.isEmpty()) {
+      return;
     }
-    if (!fields[0].isEmpty()) {
-      addTopicIfAbsent(fields[0], topic);
+    Map<String, String> config =
+        fields.length > 3 && !fields[3].isEmpty() ? Map.of("cleanup.policy", fields[3]) : Map.of();
+    addTopicIfAbsent(
+        name,
+        new DeclaredTopic(
+            workload,
+            workload.location(),
+            Optional.of(name),
+            parseCount(fields, 1),
+            parseCount(fields, 2),
+            config));
+  }
+
+  private Optional<Long> parseCount(String[] fields, int index) {
+    if (index >= fields.length || fields[index].isEmpty()) {
+      return Optional.empty();
     }
+    Optional<Long> count = DeclaredTopic.parseCount(fields[index]);
+    if (count.isEmpty()) {
+      notes.reportItem(
+          Harm.NOT_COMPARED,
+          "Topics with a count in " + CREATE_TOPICS_VARIABLE + " that is not a number",
+          fields[0]);
+    }
+    return count;
   }
 
   private void addTopicFromCommand(TopicCreateCommand call) {
     DeclaredTopic topic = call.topic();
     if (topic.name().isEmpty()) {
-      remarks.accept(
+      notes.report(
+          Harm.NOT_COMPARED,
           "A script creates topics whose names are not known: " + topic.location() + ".",
           List.of("spec"));
       return;
     }
     String name = topic.name().get();
-    addTopicIfAbsent(name, toFields(topic));
+    addTopicIfAbsent(name, topic);
     if (!call.unevaluatedOptions().isEmpty()) {
-      remarks.accept(
-          "Could not evaluate %s of the topic %s (%s). Compare the script with this file manually."
+      notes.report(
+          Harm.NOT_COMPARED,
+          "Could not evaluate %s of the topic %s (%s). Compare the script with kafka.yaml manually."
               .formatted(String.join(", ", call.unevaluatedOptions()), name, topic.location()),
           List.of("spec", "topics", name));
     }
@@ -135,12 +152,13 @@ final class TopicImporter {
   }
 
   /** Adds a topic unless it is already declared. The first definition wins, as it does in Kafka. */
-  private void addTopicIfAbsent(String name, Map<String, Object> topic) {
-    Map<String, Object> first = topics.putIfAbsent(name, topic);
-    if (first != null && !first.equals(topic)) {
-      remarks.accept(
+  private void addTopicIfAbsent(String name, DeclaredTopic topic) {
+    DeclaredTopic first = topics.putIfAbsent(name, topic);
+    if (first != null && !toFields(first).equals(toFields(topic))) {
+      notes.report(
+          Harm.NOT_COMPARED,
           "Left out: a second definition of %s, %s."
-              .formatted(name, CommentedYamlWriter.toFlowStyle(topic)),
+              .formatted(name, CommentedYamlWriter.toFlowStyle(toFields(topic))),
           List.of("spec", "topics", name));
     }
   }

@@ -4,24 +4,24 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.objects.NetworkPolicy;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
+import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.NamespaceInference;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
-import java.util.ArrayList;
+import io.github.kafkak3s.operations.importer.comparison.AccessFacts;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
+import io.github.kafkak3s.operations.importer.comparison.WorkloadFacts;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads Kafka clusters from plain workload manifests, either hand-written or rendered from a chart.
@@ -30,12 +30,11 @@ final class WorkloadClusters {
   private static final List<String> SPEC = List.of("spec");
   private static final List<String> VERSION = List.of("spec", "version");
   private static final List<String> CONFIG = List.of("spec", "config");
-  private static final List<String> USERS = List.of("spec", "users");
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
   private final MissingConfig missing;
-  private final Map<List<String>, List<String>> remarks = new LinkedHashMap<>();
+  private final Notes notes = new Notes();
 
   private WorkloadClusters(ManifestModel bundle, KafkaCluster cluster) {
     this.bundle = bundle;
@@ -55,52 +54,40 @@ final class WorkloadClusters {
     fields.put("version", cluster.oldestRelease().version());
     importClusterId(first, fields);
     importImage(first, fields);
-    boolean hasAuthorizer = cluster.brokers().stream()
-        .anyMatch(broker -> new AuthorizerSettings(broker.declaredConfig()).isConfigured());
-    boolean isOpen = cluster.brokers().stream()
-        .allMatch(
-            broker -> new AuthorizerSettings(broker.declaredConfig()).allowsAnonymousAccess());
-    WorkloadListeners source = new WorkloadListeners(bundle, cluster, this::addComment);
-    List<ImportedListener> listeners = SecurityFields.addSecurityFields(
-        source.read(),
-        hasAuthorizer && !isOpen,
-        false,
+    WorkloadListeners source = new WorkloadListeners(bundle, cluster, notes);
+    List<ImportedListener> oldListeners = source.read();
+    AccessFacts access = new WorkloadAccess(bundle, cluster, oldListeners, notes).read();
+    List<ImportedListener> secured = SecurityFields.addSecurityFields(
+        oldListeners,
+        access.isOpen(),
         source.readOAuthFields(),
         deriveClusterName(),
         fields,
-        this::addComment);
-    boolean hasUnknownListeners = cluster.nodes().stream()
-        .map(KafkaNode::declaredConfig)
-        .anyMatch(options ->
-            !options.isComplete() && options.findExplicit("listeners").isEmpty());
-    if (hasUnknownListeners && !fields.containsKey("authentication")) {
-      addComment(
-          "The manifests do not show how clients authenticated, so every client has full"
-              + " access in the new cluster. To restrict access, add the fields tls,"
-              + " authentication and users.",
-          List.of("spec", "authentication"));
-    }
-    Map<String, Map<String, Object>> users =
-        fields.containsKey("authentication") ? readUsers(hasAuthorizer, listeners) : Map.of();
-    List<ImportedNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::addComment).read();
-    missing.buildComments().forEach(text -> addComment(text, CONFIG));
+        notes);
+    String namespace = namespace();
+    Workload brokers = cluster.brokers().stream().findFirst().orElse(first).workload();
+    List<ImportedListener> listeners = NetworkRestrictions.of(bundle, brokers, oldListeners)
+        .apply(secured, namespace.isEmpty() ? deriveClusterName() : namespace, fields, notes);
+    List<ImportedNode> nodes = new WorkloadNodes(bundle, cluster, missing, notes).read();
+    missing.buildComments().forEach(text -> notes.report(Harm.NOT_COMPARED, text, CONFIG));
     addCommentsForUnresolvedConstructs();
-    Map<String, Map<String, Object>> topics =
-        TopicImporter.readTopics(bundle, cluster, this::addComment);
-    addCommentsForNetworkPolicies();
+    List<DeclaredTopic> declaredTopics = TopicImporter.readTopics(bundle, cluster, notes);
+    Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
+    declaredTopics.forEach(
+        topic -> topics.put(topic.name().orElseThrow(), TopicImporter.toFields(topic)));
     ImportedCluster imported = new ImportedCluster(
         deriveClusterName(),
-        namespace(),
+        namespace,
         sourceLocationOf(first.workload().object()),
         fields,
         nodes,
         listeners,
         source.serviceAddresses(),
-        users,
+        UserFields.of(access),
         topics,
-        remarks);
-    return imported.withClosingComments(
-        ReplacedWorkloads.buildClosingComments(bundle, cluster, imported));
+        notes.toList(),
+        WorkloadFacts.of(bundle, cluster, declaredTopics, access));
+    return imported.withNotes(ReplacedWorkloads.buildClosingComments(bundle, cluster, imported));
   }
 
   private String namespace() {
@@ -110,7 +97,7 @@ final class WorkloadClusters {
     Optional<String> written =
         new NamespaceInference(bundle.set().texts().values()).namespaceInHostNames();
     if (written.isPresent()) {
-      addComment(
+      notes.explain(
           "The manifests have no namespace, so this namespace was taken from their host names.",
           List.of("metadata"));
     }
@@ -126,13 +113,6 @@ final class WorkloadClusters {
     return directory.isEmpty() || object.file().startsWith(directory + "/")
         ? object.location().toString()
         : directory;
-  }
-
-  private void addComment(String text, List<String> path) {
-    List<String> texts = remarks.computeIfAbsent(path, about -> new ArrayList<>());
-    if (!texts.contains(text)) {
-      texts.add(text);
-    }
   }
 
   /**
@@ -167,7 +147,8 @@ final class WorkloadClusters {
           .or(() -> problem.isEmpty() ? id : Optional.empty())
           .ifPresentOrElse(
               usable -> fields.put("clusterId", usable),
-              () -> addComment(
+              () -> notes.report(
+                  Harm.OTHER,
                   "The cluster gets a new id, because the old id %s %s (KK2111)."
                       .formatted(id.get(), problem.orElse("")),
                   VERSION));
@@ -182,7 +163,8 @@ final class WorkloadClusters {
     ImageRef image = node.container().image();
     Optional<KafkaImage> contract = KafkaImage.findIfSupported(image.repository());
     if (contract.isEmpty() || !node.isReleaseKnown()) {
-      addComment(
+      notes.report(
+          Harm.OTHER,
           "The image " + image.text() + " was replaced, because "
               + explainImageReplacement(node, contract),
           VERSION);
@@ -225,71 +207,6 @@ final class WorkloadClusters {
   }
 
   /**
-   * Returns the users whose names are known. If the cluster has no authorizer, all become super
-   * users.
-   */
-  private Map<String, Map<String, Object>> readUsers(
-      boolean hasAuthorizer, List<ImportedListener> listeners) {
-    Set<String> ofClients =
-        listeners.stream().map(ImportedListener::name).collect(Collectors.toSet());
-    Set<String> names = new LinkedHashSet<>();
-    Set<String> superUsers = new LinkedHashSet<>();
-    Map<String, Map<String, Object>> called = ScriptUserImporter.readUsers(bundle, cluster);
-    names.addAll(called.keySet());
-    for (KafkaNode node : cluster.nodes()) {
-      names.addAll(DeclaredUsers.findUserNames(node, ofClients));
-      new AuthorizerSettings(node.declaredConfig())
-          .superUsers()
-          .ifPresent(users -> users.forEach(user -> superUsers.add(UserAcls.userNameOf(user))));
-    }
-    superUsers.removeAll(List.of("", "ANONYMOUS"));
-    names.addAll(superUsers);
-    if (names.removeIf(name -> name.indexOf(DeclaredUsers.UNKNOWN_TEXT_PLACEHOLDER) >= 0)) {
-      addComment(
-          "Some users are missing here, because their names are not in the manifests.", USERS);
-    }
-    Map<String, Map<String, Object>> users = new LinkedHashMap<>();
-    for (String name : names) {
-      users.put(
-          name,
-          !hasAuthorizer || superUsers.contains(name)
-              ? Map.of("superUser", true)
-              : called.getOrDefault(name, Map.of()));
-    }
-    boolean isScram = cluster.nodes().stream()
-        .flatMap(
-            node -> node.listeners().stream().flatMap(each -> node.saslMechanisms(each).stream()))
-        .anyMatch(mechanisms -> mechanisms.stream().anyMatch(each -> each.startsWith("SCRAM")));
-    if (isScram) {
-      addComment(
-          "The old cluster may have more users. List them with kafka-configs.sh --describe"
-              + " --entity-type users, and write them here.",
-          USERS);
-    }
-    if (hasAuthorizer) {
-      addComment(
-          "The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them"
-              + " here.",
-          USERS);
-    }
-    return users;
-  }
-
-  private void addCommentsForNetworkPolicies() {
-    for (NetworkPolicy policy : bundle.policiesOf(cluster.workloads().get(0))) {
-      boolean isForSome = policy.object().node().itemsAt("spec", "ingress").stream()
-          .anyMatch(rule -> !rule.itemsAt("from").isEmpty());
-      if (isForSome) {
-        addComment(
-            policy.object().displayName()
-                + " was not imported, so clients in every namespace can connect. Restrict them"
-                + " with networkPolicy.clients.",
-            List.of("spec", "networkPolicy"));
-      }
-    }
-  }
-
-  /**
    * Adds a comment for each manifest construct that could not be evaluated and may contain Kafka
    * settings, unless another comment already mentions the construct.
    */
@@ -305,12 +222,13 @@ final class WorkloadClusters {
     bundle.unresolvedConstructs().stream()
         .filter(unknown -> !covered.contains(unknown.location()))
         .filter(unknown -> !bundle.set().kustomizeOutcome().unresolved().contains(unknown))
-        .forEach(unknown -> addComment(describeUnresolvedConstruct(unknown), SPEC));
+        .forEach(
+            unknown -> notes.report(Harm.NOT_COMPARED, describeUnresolvedConstruct(unknown), SPEC));
   }
 
   /** Returns the comment for a construct that could not be evaluated. */
   static String describeUnresolvedConstruct(UnresolvedConstruct construct) {
-    return "Could not evaluate %s (%s, KK1015). Compare it with this file manually."
+    return "Could not evaluate %s (%s, KK1015). Compare it with kafka.yaml manually."
         .formatted(construct.description(), construct.location());
   }
 }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads the internal and external client listeners of a cluster defined by plain workloads. */
@@ -24,13 +23,12 @@ final class WorkloadListeners {
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
-  private final BiConsumer<String, List<String>> remarks;
+  private final Notes notes;
 
-  WorkloadListeners(
-      ManifestModel bundle, KafkaCluster cluster, BiConsumer<String, List<String>> remarks) {
+  WorkloadListeners(ManifestModel bundle, KafkaCluster cluster, Notes notes) {
     this.bundle = bundle;
     this.cluster = cluster;
-    this.remarks = remarks;
+    this.notes = notes;
   }
 
   List<ImportedListener> read() {
@@ -51,7 +49,7 @@ final class WorkloadListeners {
     if (!reachable.isEmpty()) {
       inside.stream()
           .filter(NodeListener::isAdvertisedAsLocalhost)
-          .forEach(listener -> remarks.accept(
+          .forEach(listener -> notes.explain(
               "The listener " + listener.name()
                   + " was not imported, because it advertises localhost.",
               LISTENERS));
@@ -71,7 +69,7 @@ final class WorkloadListeners {
       if (expose.isEmpty() && inside.isEmpty()) {
         boolean isEncrypted =
             access.listener().protocol().map(SecurityProtocol::isEncrypted).orElse(true);
-        remarks.accept(ExposeFields.unexposedListenerComment(name, isEncrypted), LISTENERS);
+        notes.explain(ExposeFields.unexposedListenerComment(name, isEncrypted), LISTENERS);
       } else {
         listeners.add(
             toImportedListener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
@@ -149,7 +147,7 @@ final class WorkloadListeners {
               readOAuthSetting(broker, listener, "expected.audience"),
               readOAuthSetting(broker, listener, "jwks.endpoint.url"),
               readOAuthSetting(broker, listener, "sub.claim.name"),
-              remarks);
+              notes);
         }
       }
     }

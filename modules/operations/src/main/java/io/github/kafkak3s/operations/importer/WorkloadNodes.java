@@ -22,6 +22,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 
 /**
  * Reads the Kafka nodes of a cluster defined by plain workloads, including their disks and
@@ -53,17 +53,13 @@ final class WorkloadNodes {
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
   private final MissingConfig missing;
-  private final BiConsumer<String, List<String>> remarks;
+  private final Notes notes;
 
-  WorkloadNodes(
-      ManifestModel bundle,
-      KafkaCluster cluster,
-      MissingConfig missing,
-      BiConsumer<String, List<String>> remarks) {
+  WorkloadNodes(ManifestModel bundle, KafkaCluster cluster, MissingConfig missing, Notes notes) {
     this.bundle = bundle;
     this.cluster = cluster;
     this.missing = missing;
-    this.remarks = remarks;
+    this.notes = notes;
   }
 
   List<ImportedNode> read() {
@@ -71,7 +67,7 @@ final class WorkloadNodes {
     boolean hasControllers =
         !cluster.controllers().isEmpty() && !cluster.brokers().isEmpty();
     if (cluster.nodes().get(0).usesZooKeeper()) {
-      remarks.accept(
+      notes.explain(
           "The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its"
               + " brokers are also controllers"
               + " (KK3019).",
@@ -124,7 +120,8 @@ final class WorkloadNodes {
       return ids;
     }
     if (!ids.isEmpty()) {
-      remarks.accept(
+      notes.report(
+          Harm.OTHER,
           "Several Kafka nodes had the same id, so the ids were taken from the list of"
               + " quorum voters (KK2101).",
           List.of("spec", "nodePools"));
@@ -262,7 +259,7 @@ final class WorkloadNodes {
               && ComputedOptions.controllingFieldOf(fact.name()).isPresent()) {
         replaced.add(fact.name());
       } else if (!missing.suppliesValueOf(fact)) {
-        remarks.accept(
+        notes.explain(
             "Left out: " + fact.name()
                 + (isSecret ? " (from a Secret)" : " (its value is computed when the pod starts)"),
             List.of("spec", "config", fact.name()));

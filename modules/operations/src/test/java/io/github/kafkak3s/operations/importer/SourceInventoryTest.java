@@ -74,6 +74,7 @@ class SourceInventoryTest {
     }
     List<ImportedCluster> clusters = importClusters(files);
     assertFalse(clusters.isEmpty());
+    assertEquals(clusters, importClusters(files));
     List<String> dropped = new ArrayList<>();
     for (ImportedCluster cluster : clusters) {
       for (K8sObject object : set.objects()) {
@@ -120,9 +121,10 @@ class SourceInventoryTest {
     String name =
         path.replaceFirst("^data\\.(.*)|.*\\.(?:env|listeners)\\[(\\w+)\\]\\.\\w+", "$1$2");
     String comments = commentsStartingWith(cluster, path.contains(".listeners[") ? "Left out" : "");
-    return parseListedItems(commentsStartingWith(
-                cluster, "Fields that were not imported from " + object.displayName() + ":"))
-            .stream()
+    return Stream.of(object.displayName(), object.kind() + " objects")
+            .map(owner ->
+                commentsStartingWith(cluster, "Fields that were not imported from " + owner + ":"))
+            .flatMap(comment -> parseListedItems(comment).stream())
             .anyMatch(field -> (relative + ".").matches(Pattern.quote(field) + "[.\\[].*"))
         || !name.equals(path) && (comments.contains(name) || isReportedSetting(name, cluster));
   }
@@ -140,8 +142,8 @@ class SourceInventoryTest {
   }
 
   private static String commentsStartingWith(ImportedCluster cluster, String prefix) {
-    return cluster.comments().values().stream()
-        .flatMap(List::stream)
+    return cluster.notes().stream()
+        .map(Note::fullText)
         .filter(comment -> comment.startsWith(prefix))
         .collect(Collectors.joining("\n"));
   }

@@ -1,0 +1,112 @@
+package io.github.kafkak3s.operations.importer.comparison;
+
+import io.github.kafkak3s.core.kubernetes.Quantity;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.NodeFacts;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.VolumeFacts;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the Kafka version, the number of Kafka nodes, and their storage. */
+final class NodeComparison {
+  private static final List<String> POOLS = List.of("spec", "nodePools");
+
+  private final List<Difference> differences = new ArrayList<>();
+
+  private NodeComparison() {}
+
+  static List<Difference> compare(ClusterFacts before, ClusterFacts after) {
+    NodeComparison comparison = new NodeComparison();
+    if (!before.version().equals(after.version())) {
+      comparison.differences.add(new Difference(
+          Harm.OTHER,
+          List.of("spec", "version"),
+          Difference.describeChange(
+              "The Kafka version",
+              before.version().orElse("unknown"),
+              after.version().orElse("unknown"))));
+    }
+    if (before.brokers().isEmpty()) {
+      comparison.differences.add(new Difference(
+          Harm.NOT_COMPARED,
+          POOLS,
+          "The manifests define no broker, so settings and storage were not compared"));
+      return comparison.differences;
+    }
+    comparison.addIfChanged(
+        Harm.OTHER,
+        "The number of brokers",
+        before.brokers().size(),
+        after.brokers().size());
+    comparison.addIfChanged(
+        Harm.OTHER,
+        "The number of known KRaft controllers",
+        countControllers(before),
+        countControllers(after));
+    comparison.compareStorage("brokers", before.brokers(), after.brokers());
+    comparison.compareStorage(
+        "controllers", before.dedicatedControllers(), after.dedicatedControllers());
+    return comparison.differences;
+  }
+
+  private static long countControllers(ClusterFacts cluster) {
+    return cluster.nodes().stream().filter(NodeFacts::isController).count();
+  }
+
+  private void compareStorage(String role, List<NodeFacts> before, List<NodeFacts> after) {
+    if (before.isEmpty() || after.isEmpty()) {
+      return;
+    }
+    boolean isSmaller = capacity(after).compareTo(capacity(before)) < 0;
+    addIfChanged(
+        isSmaller ? Harm.DATA_LOSS : Harm.OTHER,
+        "The storage of the " + role,
+        alternatives(before.stream().map(NodeComparison::describeSizes)),
+        alternatives(after.stream().map(NodeComparison::describeSizes)));
+    if (volumesOf(before).findAny().isPresent()) {
+      addIfChanged(
+          Harm.OTHER,
+          "The StorageClass of the " + role,
+          describeClasses(before),
+          describeClasses(after));
+    }
+  }
+
+  private void addIfChanged(Harm harm, String name, Object before, Object after) {
+    if (!before.equals(after)) {
+      differences.add(new Difference(harm, POOLS, Difference.describeChange(name, before, after)));
+    }
+  }
+
+  private static BigDecimal capacity(List<NodeFacts> nodes) {
+    return volumesOf(nodes)
+        .flatMap(volume -> volume.size().stream())
+        .map(Quantity::amount)
+        .reduce(BigDecimal.ZERO, BigDecimal::add);
+  }
+
+  private static String describeSizes(NodeFacts node) {
+    if (node.volumes().isEmpty()) {
+      return "ephemeral or unknown";
+    }
+    return node.volumes().stream()
+        .map(volume -> volume.size().map(Quantity::toCanonicalForm).orElse("of unknown size"))
+        .collect(Collectors.joining(" + "));
+  }
+
+  private static String describeClasses(List<NodeFacts> nodes) {
+    return alternatives(volumesOf(nodes)
+        .map(volume -> volume.storageClass().orElse("the default class"))
+        .map(name -> name.isEmpty() ? "none" : name));
+  }
+
+  private static Stream<VolumeFacts> volumesOf(List<NodeFacts> nodes) {
+    return nodes.stream().flatMap(node -> node.volumes().stream());
+  }
+
+  private static String alternatives(Stream<String> values) {
+    return values.distinct().sorted().collect(Collectors.joining(" or "));
+  }
+}

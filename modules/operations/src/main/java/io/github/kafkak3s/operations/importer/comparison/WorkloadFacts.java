@@ -1,0 +1,111 @@
+package io.github.kafkak3s.operations.importer.comparison;
+
+import io.github.kafkak3s.compiler.spec.UserSpec.Operation;
+import io.github.kafkak3s.compiler.spec.UserSpec.Resource;
+import io.github.kafkak3s.core.kafka.SecurityProtocol;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.manifests.ExternalAccess;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.Route;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.operations.importer.comparison.AccessFacts.UserFacts;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.ListenerFacts;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.NodeFacts;
+import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.VolumeFacts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the facts of a cluster from its workloads, whether they are third-party or generated. */
+public final class WorkloadFacts {
+  private WorkloadFacts() {}
+
+  public static ClusterFacts of(
+      ManifestModel bundle, KafkaCluster cluster, List<DeclaredTopic> topics, AccessFacts access) {
+    return new ClusterFacts(
+        Optional.of(cluster.nodes().get(0))
+            .filter(KafkaNode::isReleaseKnown)
+            .map(node -> cluster.oldestRelease().version()),
+        cluster.nodes().stream().map(WorkloadFacts::readNode).toList(),
+        readListeners(bundle, cluster),
+        ClusterFacts.topicsByName(topics),
+        access);
+  }
+
+  /** Reads a generated bundle, whose topics and users are in the provisioner's state file. */
+  public static ClusterFacts ofGenerated(ManifestModel bundle) {
+    KafkaCluster cluster = bundle.clusters().get(0);
+    AuthorizerSettings authorizer = new AuthorizerSettings(firstBroker(cluster).declaredConfig());
+    boolean isOpen = (!authorizer.isConfigured() || authorizer.allowsAnonymousAccess())
+        && !readListeners(bundle, cluster).stream().allMatch(ListenerFacts::isAuthenticated);
+    StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap"));
+    Map<String, UserFacts> users = new LinkedHashMap<>();
+    for (StateLine line : state.lines()) {
+      switch (line.kind()) {
+        case USER -> users.put(line.name(), new UserFacts(new ArrayList<>(), line.settings()));
+        case ALLOW, DENY -> users.get(line.name()).acls().add(readAcl(line));
+        default -> {}
+      }
+    }
+    return of(bundle, cluster, bundle.provisionedTopics(), new AccessFacts(isOpen, users));
+  }
+
+  private static Acl readAcl(StateLine line) {
+    List<String> arguments = line.arguments();
+    String pattern = arguments.get(3);
+    boolean isPrefix = pattern.length() > 1 && pattern.endsWith(Acl.ANY);
+    return new Acl(
+        line.kind() == StateLine.Kind.DENY,
+        Acl.parse(Operation.class, arguments.get(1)).orElseThrow(),
+        Acl.parse(Resource.class, arguments.get(2)).orElseThrow(),
+        isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern,
+        isPrefix,
+        arguments.size() > 4 ? arguments.get(4) : Acl.ANY);
+  }
+
+  private static NodeFacts readNode(KafkaNode node) {
+    Map<Optional<YamlMap>, VolumeFacts> volumes = new LinkedHashMap<>();
+    node.logDirectories().stream()
+        .filter(LogDirectory::isPersistent)
+        .forEach(directory -> volumes.put(
+            directory.volume(), new VolumeFacts(directory.size(), directory.storageClass())));
+    return new NodeFacts(
+        !node.isDedicatedController(),
+        node.isController(),
+        Settings.of(node.declaredConfig()),
+        List.copyOf(volumes.values()));
+  }
+
+  private static List<ListenerFacts> readListeners(ManifestModel bundle, KafkaCluster cluster) {
+    KafkaNode broker = firstBroker(cluster);
+    Set<String> external =
+        ExternalAccess.findPathsTo(bundle, Route.findAll(bundle), broker).stream()
+            .map(access -> access.listener().name())
+            .collect(Collectors.toSet());
+    return broker.listeners().stream()
+        .filter(listener -> !listener.isController())
+        .map(listener -> new ListenerFacts(
+            listener.name(),
+            listener.bindAddress().port(),
+            listener.protocol().orElse(SecurityProtocol.PLAINTEXT),
+            listener.isSasl() ? broker.saslMechanisms(listener).orElse(List.of()) : List.of(),
+            listener.requiresClientCertificate(),
+            external.contains(listener.name()),
+            broker.isInterBrokerListener(listener)))
+        .toList();
+  }
+
+  private static KafkaNode firstBroker(KafkaCluster cluster) {
+    return cluster.brokers().stream().findFirst().orElse(cluster.nodes().get(0));
+  }
+}
