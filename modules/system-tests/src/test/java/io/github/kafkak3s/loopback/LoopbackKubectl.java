@@ -22,12 +22,24 @@ import java.util.stream.Collectors;
  */
 public final class LoopbackKubectl {
   private static final Map<String, String> TOOLS = Map.of(
-      "kafka-cluster", "org.apache.kafka.tools.ClusterTool",
-      "kafka-configs", "kafka.admin.ConfigCommand",
-      "kafka-features", "org.apache.kafka.tools.FeatureCommand",
-      "kafka-metadata-quorum", "org.apache.kafka.tools.MetadataQuorumCommand",
-      "kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-      "kafka-topics", "org.apache.kafka.tools.TopicCommand");
+      "kafka-cluster",
+      "org.apache.kafka.tools.ClusterTool",
+      "kafka-configs",
+      "kafka.admin.ConfigCommand",
+      "kafka-consumer-groups",
+      "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+      "kafka-delete-records",
+      "org.apache.kafka.tools.DeleteRecordsCommand",
+      "kafka-get-offsets",
+      "org.apache.kafka.tools.GetOffsetShell",
+      "kafka-features",
+      "org.apache.kafka.tools.FeatureCommand",
+      "kafka-metadata-quorum",
+      "org.apache.kafka.tools.MetadataQuorumCommand",
+      "kafka-reassign-partitions",
+      "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
+      "kafka-topics",
+      "org.apache.kafka.tools.TopicCommand");
 
   private static final String STUB_KUBECTL_SCRIPT = """
       #!/bin/sh

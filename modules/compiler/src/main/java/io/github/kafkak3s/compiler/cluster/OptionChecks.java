@@ -44,7 +44,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       case KNOWN -> checkValue(status.option().orElseThrow(), name, option);
       case OUTSIDE -> {}
       case WITHOUT_EFFECT, REMOVED -> report(CompilerRules.REMOVED_OPTION, option, status);
-      case MISPLACED -> report(CompilerRules.MISPLACED_PROPERTY, option, status);
+      case MISPLACED -> reportMisplacedProperty(name, option, status);
       case LATER, UNKNOWN -> report(CompilerRules.UNKNOWN_OPTION, option, status);
     }
   }
@@ -71,6 +71,18 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
         "the Kafka property \"%s\" cannot be set under config, because the plugin generates it"
             .formatted(name),
         "remove the property. The plugin derives its value from " + field);
+  }
+
+  private void reportMisplacedProperty(String name, Option option, OptionStatus status) {
+    if (name.startsWith("log4j")) {
+      findings.add(
+          CompilerRules.MISPLACED_PROPERTY,
+          option.keyLocation(),
+          status.message(),
+          "remove the property, and set the level in spec.logging.root, or for one logger in spec.logging.loggers");
+    } else {
+      report(CompilerRules.MISPLACED_PROPERTY, option, status);
+    }
   }
 
   private void checkValue(KafkaOption definition, String name, Option option) {

@@ -67,6 +67,9 @@ final class KafkaYamlReferencePage {
       Set `log.retention.bytes` in `config` to override the default. If `config` sets a retention time above 168 hours, there is
       no default size limit. To keep all records of a topic, set `retention.bytes: -1` and `retention.ms: -1` in its `config`;
       KK6002 then warns that the topic may fill the disk.
+
+      Kafka deletes only whole segments, so a record can outlive `retention.ms` by up to `segment.ms`, 7 days by default. To delete
+      sooner, also lower the topic's `segment.ms`.
       """;
 
   private KafkaYamlReferencePage() {}

@@ -12,7 +12,7 @@ public record KafkaTool(String name) {
   private static final String SCRIPT_SUFFIX = ".sh";
   private static final Set<String> NAMES = Set.of("""
       kafka-acls kafka-broker-api-versions kafka-cluster kafka-configs kafka-console-consumer \
-      kafka-console-producer kafka-consumer-groups kafka-features kafka-get-offsets \
+      kafka-console-producer kafka-consumer-groups kafka-delete-records kafka-features kafka-get-offsets \
       kafka-leader-election kafka-log-dirs kafka-metadata-quorum kafka-metadata-shell \
       kafka-reassign-partitions kafka-run-class kafka-server-start kafka-server-stop kafka-storage \
       kafka-topics kafka-transactions \

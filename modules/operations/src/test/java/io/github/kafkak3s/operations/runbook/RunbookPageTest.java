@@ -50,6 +50,8 @@ class RunbookPageTest {
   @ValueSource(
       strings = {
         DISK_RUNBOOK,
+        "consumer-groups",
+        "empty-a-topic",
         "kafka-tools",
         "kafka-upgrades",
         "kubernetes-nodes",
