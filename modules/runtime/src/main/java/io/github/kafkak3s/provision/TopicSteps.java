@@ -1,5 +1,8 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.topics.TopicConfigs;
+import io.github.kafkak3s.provision.topics.BrokerViews;
+import io.github.kafkak3s.program.retention.TopicMemory;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.memory.Memory;
@@ -14,7 +17,6 @@ import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.topics.BackupGuard;
 import io.github.kafkak3s.provision.topics.ClusterDefaults;
-import io.github.kafkak3s.provision.topics.RetentionGuard;
 import io.github.kafkak3s.provision.topics.TopicChanges;
 import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.util.Map;
@@ -24,12 +26,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
 /** The steps of a pass that concern topics. An instance serves one desired state. */
-final class TopicSteps {
+final class TopicSteps implements AutoCloseable {
   private final DesiredState state;
   private final PlacementGoals goals;
   private final BackupLedger ledger;
   private final MoveSchedule moves;
-  private final TopicDeletions deletions = new TopicDeletions(new Properties());
+  private final BrokerViews brokers;
   private final Log log;
 
   TopicSteps(
@@ -39,11 +41,7 @@ final class TopicSteps {
       BackupLedger ledger,
       MoveSchedule moves,
       Log log) {
-    this(state, goals, ledger, moves, log);
-  }
-
-  TopicSteps(
-      DesiredState state, PlacementGoals goals, BackupLedger ledger, MoveSchedule moves, Log log) {
+    this.brokers = new BrokerViews(client);
     this.state = state;
     this.goals = goals;
     this.ledger = ledger;
@@ -58,33 +56,50 @@ final class TopicSteps {
    */
   Optional<Unapplied> run(Admin admin, Memory memory, ChangeSet changes, PassResult result)
       throws InterruptedException {
-    Pass pass = new Pass(admin, changes, result);
+    Pass pass = new Pass(admin, memory, changes, result);
     Steps steps = new Steps(changes, log);
-    steps.apply(Subject.TOPICS, () -> deletions.compare(admin, changes, state));
-    steps.apply(Subject.RESTORE, pass::resumeRetention);
+    steps.apply(Subject.TOPICS, pass::deleteTopics);
+    steps.apply(Subject.RESTORE, pass::updateLedger);
     steps.apply(Subject.TOPICS, pass::compareTopics);
-    steps.apply(Subject.TOPICS, pass::recordRetentionRequests);
+    steps.apply(Subject.TOPICS, pass::finishConfigs);
     steps.apply(Subject.TOPICS, memory::save);
     return pass.obstacleForUsers;
   }
+
+  @Override
+  public void close() {
+ brokers.close();
+}
 
   private final class Pass {
     private final Admin admin;
     private final ChangeSet changes;
     private final PassResult result;
-    private Optional<RetentionGuard> retention = Optional.empty();
+    private final Memory memory;
+ private final TopicMemory topicMemory;
+    private Optional<TopicConfigs> configs = Optional.empty();
     private Optional<Unapplied> obstacleForUsers = Optional.of(new Unapplied(
         Subject.TOPICS, Code.NOT_COMPARED, "the topics have not been compared", false));
 
-    Pass(Admin admin, ChangeSet changes, PassResult result) {
+    Pass(Admin admin, Memory memory, ChangeSet changes, PassResult result) {
       this.admin = admin;
       this.changes = changes;
       this.result = result;
+      this.memory = memory;
+      this.topicMemory = new TopicMemory(state, memory);
     }
 
-    private void resumeRetention() throws ExecutionException, InterruptedException {
+    private void deleteTopics() throws ExecutionException, InterruptedException {
+      TopicDeletions deletions = new TopicDeletions(admin, changes);
+      deletions.compare(state, topicMemory);
+      memory.save();
+      topicMemory.markComplete();
+      deletions.addChanges();
+    }
+
+    private void updateLedger() throws ExecutionException, InterruptedException {
       if (!result.isPaused()) {
-        BackupGuard.read(admin, state, ledger).releaseHolds(admin, log);
+        BackupGuard.read(admin, state, ledger).updateLedger(admin);
       }
     }
 
@@ -97,8 +112,8 @@ final class TopicSteps {
       moves.observe(layout, !growing.isEmpty());
       ClusterDefaults defaults = new ClusterDefaults(state, growing);
       defaults.compare(admin, changes);
-      retention = Optional.of(RetentionGuard.read(admin, state));
-      new TopicChanges(admin, changes, goals, defaults, guard, retention.get(), moves.mover())
+      configs = Optional.of(new TopicConfigs(admin, state, changes, brokers, topicMemory, guard));
+      new TopicChanges(admin, changes, goals, defaults, guard, configs.get(), moves.mover())
           .compare(state, layout);
       Optional<BackupGuard.Block> pendingRecovery = guard.pendingRecovery();
       obstacleForUsers = pendingRecovery.map(
@@ -113,9 +128,9 @@ final class TopicSteps {
       state.itemsOfKind("topic").forEach(topic -> result.undeclaredTopics().remove(topic.name()));
     }
 
-    private void recordRetentionRequests() throws ExecutionException, InterruptedException {
-      if (retention.isPresent() && !result.isPaused()) {
-        retention.get().recordCompletedRequests();
+    private void finishConfigs() throws ExecutionException, InterruptedException {
+      if (configs.isPresent()) {
+        configs.get().finish(log);
       }
     }
   }

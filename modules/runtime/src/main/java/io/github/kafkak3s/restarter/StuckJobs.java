@@ -1,5 +1,7 @@
 package io.github.kafkak3s.restarter;
 
+import java.util.Map;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,13 +17,17 @@ import java.util.function.Consumer;
  * <p>Any other Job that cannot start is kept, so that {@code status} can show the cause.
  */
 final class StuckJobs {
-  /** The time for a pod to be scheduled, and to get its images and volumes. */
+  /**
+   * The time for a pod to be scheduled, and to get its images and volumes. It counts from the first
+   * poll without a ready pod, because a running pod is also unready while its node misses heartbeats.
+   */
   private static final Duration START_TIME = Duration.ofMinutes(2);
 
   private final KubernetesApi api;
   private final String selector;
   private final List<String> brokerPvcs;
   private final Consumer<String> log;
+  private Map<String, Instant> unreadySinceByUid = Map.of();
   private String lastError = "";
 
   /**
@@ -38,10 +44,17 @@ final class StuckJobs {
 
   /** Checks every Job. A failed request is only logged, so that it cannot hold up an update. */
   void poll(Instant now) {
+    Map<String, Instant> earlier = unreadySinceByUid;
+    unreadySinceByUid = new HashMap<>();
     try {
       for (JsonNode job : api.listJobs(selector)) {
-        if (cannotStart(job, now)) {
-          deleteIfInTheWay(job);
+        if (isUnready(job)) {
+          String uid = job.at("/metadata/uid").asText();
+          Instant since = earlier.getOrDefault(uid, now);
+          unreadySinceByUid.put(uid, since);
+          if (since.plus(START_TIME).isBefore(now)) {
+            deleteIfInTheWay(job);
+          }
         }
       }
       lastError = "";
@@ -54,14 +67,13 @@ final class StuckJobs {
   }
 
   /** The pods have no readiness probe, so they are ready whenever the program runs. */
-  private static boolean cannotStart(JsonNode job, Instant now) {
+  private static boolean isUnready(JsonNode job) {
     JsonNode status = job.path("status");
     // Only a Job that has ended, is about to end or is suspended has a true condition.
     return !status.path("conditions").findValuesAsText("status").contains("True")
         && status.has("ready")
         && status.path("ready").asInt() == 0
-        && status.has("startTime")
-        && Instant.parse(status.path("startTime").asText()).plus(START_TIME).isBefore(now);
+        && status.has("startTime");
   }
 
   private void deleteIfInTheWay(JsonNode job) throws ApiException {

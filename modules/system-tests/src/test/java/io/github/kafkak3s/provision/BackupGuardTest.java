@@ -1,5 +1,8 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.changes.Unapplied;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.loopback.BareNodes;
@@ -109,17 +112,20 @@ class BackupGuardTest {
     createHeldTopic("lowered", "7");
     createHeldTopic("undeclared", "7");
     createHeldTopic("inheriting", "");
+    createHeldTopic("raised", "7");
+    new DynamicConfigs(admin).set(DynamicConfigs.topicResource("raised"), RETENTION, "90");
     ledger.write(BackupLedger.holdKey("deleted"), BackupLedger.holdValue("r1", Map.of()));
-    String topic = "topic declared retention.ms=9\ntopic lowered retention.ms=5\n";
-    BackupGuard edited = runPass("backup enabled\nrestore r2\nrestoring other\n" + topic);
-    assertEquals(Set.of(RETENTION), edited.heldConfigs("declared"));
+    String topic = "topic declared retention.ms=9\ntopic lowered retention.ms=5\nreplaces lowered time=7 id=1\n";
+    assertEquals(List.of(Code.RETENTION_SUSPENDED), provision("backup enabled\nrestore r2\nrestoring other\n" + topic));
+    assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("declared"));
     assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("undeclared"));
 
-    runPass(topic + "inherited retention.ms=-1");
+    provision(topic + "inherited retention.ms=-1");
     assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("inheriting"));
 
-    runPass(topic);
-    assertEquals(Map.of(RETENTION, "7"), cluster.overridesOf("lowered"));
+    provision(topic);
+    assertEquals(Map.of(RETENTION, "5"), cluster.overridesOf("lowered"));
+    assertEquals(Map.of(RETENTION, "90"), cluster.overridesOf("raised"));
     assertEquals(Map.of(RETENTION, "9"), cluster.overridesOf("declared"));
     assertEquals(Map.of(RETENTION, "7"), cluster.overridesOf("undeclared"));
     assertEquals(Map.of(), cluster.overridesOf("inheriting"));
@@ -180,8 +186,15 @@ class BackupGuardTest {
   private static BackupGuard runPass(String state) throws Exception {
     cluster.awaitMetadataOnAllBrokers();
     BackupGuard guard = BackupGuard.read(admin, parse(state), ledger);
-    guard.releaseHolds(admin, new Log(line -> {}));
+    guard.updateLedger(admin);
     return guard;
+  }
+
+  private static List<Code> provision(String state) throws Exception {
+    cluster.awaitMetadataOnAllBrokers();
+    List<Unapplied> items = cluster.runPass(parse(state), new Log(line -> {}));
+    ledger.refresh(admin);
+    return items.stream().map(Unapplied::code).toList();
   }
 
   private static DesiredState parse(String state) {

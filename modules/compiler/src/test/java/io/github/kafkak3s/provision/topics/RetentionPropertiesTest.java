@@ -1,5 +1,12 @@
 package io.github.kafkak3s.provision.topics;
 
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.TopicFacts;
+import io.github.kafkak3s.program.retention.Decision;
+import io.github.kafkak3s.program.retention.Decision.Outcome;
+import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,8 +15,6 @@ import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
-import io.github.kafkak3s.provision.topics.RetentionGuard.Decision;
-import io.github.kafkak3s.provision.topics.RetentionGuard.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +31,6 @@ class RetentionPropertiesTest {
       "retention.bytes", List.of("1000000", "2000000", "-1"),
       "min.compaction.lag.ms", List.of("0", "3600000"),
       "delete.retention.ms", List.of("3600000", "86400000")));
-  private static final Pattern ADVISED_SETTING =
-      Pattern.compile("\"([a-z.]+): \\[?([^\"\\]]*)]?\"");
 
   private final Random random = new Random(1);
 
@@ -49,7 +52,7 @@ class RetentionPropertiesTest {
   }
 
   @Test
-  void holdsExactlyTheLossesAndAdvisesHowToKeepTheRecords() {
+  void holdsExactlyTheLossesThatTheBuildComputes() {
     for (int i = 0; i < 5_000; i++) {
       TopicRetention defaults = TopicRetention.KAFKA_DEFAULTS.with(randomConfig());
       Map<String, String> actual = randomConfig();
@@ -59,25 +62,10 @@ class RetentionPropertiesTest {
       String context = defaults + " " + actual + " -> " + desired;
       TopicRetention live = defaults.with(actual);
       TopicRetention declared = defaults.with(desired);
-      Decision decision = new RetentionComparison(
-              desired, actual, brokers(defaults, defaults), List.of())
-          .decide("t");
-      assertEquals(
-          live.lossesTo(declared).isEmpty() ? Outcome.APPLY : Outcome.HOLD,
-          decision.outcome(),
-          context);
+      Decision decision = RetentionRules.decide(new TopicFacts(desired, actual), brokers(defaults, defaults));
+      assertEquals(live.lossesTo(declared).isEmpty(), decision.keptAmounts().isEmpty(), context);
       assertEquals(List.of(), live.lossesTo(defaults.with(decision.configs())), context);
       assertEquals("1000", decision.configs().get("segment.ms"), context);
-      assertEquals(
-          List.of(),
-          live.lossesTo(declared.with(live.valuesThatPreventLossesTo(declared))),
-          context);
-      Map<String, String> advised = new TreeMap<>();
-      ADVISED_SETTING
-          .matcher(decision.message())
-          .results()
-          .forEach(line -> advised.put(line.group(1), line.group(2)));
-      assertEquals(List.of(), live.lossesTo(declared.with(advised)), context);
     }
   }
 
@@ -88,10 +76,7 @@ class RetentionPropertiesTest {
       TopicRetention running = TopicRetention.KAFKA_DEFAULTS.with(randomConfig());
       Map<String, String> actual = randomConfig();
       Map<String, String> desired = randomConfig();
-      Map<String, String> applied = new RetentionComparison(
-              desired, actual, brokers(declared, running), List.of())
-          .decide("t")
-          .configs();
+      Map<String, String> applied = RetentionRules.decide(new TopicFacts(desired, actual), brokers(declared, running)).config();
       for (RetentionLimit limit : RetentionLimit.values()) {
         assertTrue(
             running.with(applied).amount(limit) >= running.with(actual).amount(limit),
@@ -154,9 +139,12 @@ class RetentionPropertiesTest {
           .filter(request ->
               request.name().equals(topic.name()) && !completed.contains(request.toString()))
           .toList();
-      Decision decision = new RetentionComparison(
-              topic.options(), live.options(), brokers(defaults, defaults), open)
-          .decide(topic.name());
+      TopicFacts facts = new TopicFacts(topic.options(), live.options()).lastDeclared(live.options());
+      for (Limit limit : Limit.values()) {
+        open.stream().map(request -> request.options().get(limit.token())).filter(Objects::nonNull)
+            .forEach(amount -> facts.request(limit, Limit.parseAmount(amount)));
+      }
+      Decision decision = RetentionRules.decide(facts, brokers(defaults, defaults));
       assertEquals(
           Outcome.APPLY,
           decision.outcome(),

@@ -127,7 +127,7 @@ public final class PartitionCapture {
         topics.remove(topic.name());
         continue;
       }
-      Retention.undoSuspension(ledger, topic.name(), config);
+      config = Retention.withoutSuspension(ledger, topic.name(), config);
       // Use the smallest replica count, because a partition that is being reassigned temporarily
       // has additional replicas.
       int replicas = topic.partitions().stream()

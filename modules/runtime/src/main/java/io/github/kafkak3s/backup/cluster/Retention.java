@@ -1,10 +1,17 @@
 package io.github.kafkak3s.backup.cluster;
 
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.retention.TopicFacts;
+import io.github.kafkak3s.program.retention.Suspension;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.job.Settings;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
 import io.github.kafkak3s.program.ledger.BackupLedger;
-import io.github.kafkak3s.program.retention.LongerRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,11 +41,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * them when {@code restore} is removed.
  */
 public final class Retention {
-  private static final String POLICY = "cleanup.policy";
-  private static final String MILLIS = "retention.ms";
-  private static final String BYTES = "retention.bytes";
-  private static final Map<String, String> SUSPENDED =
-      Map.of(POLICY, "delete", MILLIS, "-1", BYTES, "-1");
+  private static final List<String> EXPIRY = List.of(Limit.TIME.property(), Limit.SIZE.property());
 
   private final Admin admin;
   private final Settings settings;
@@ -54,28 +57,31 @@ public final class Retention {
   /** Returns the config with which a topic is created. */
   public static Map<String, String> suspendedConfig(TopicToRestore topic) {
     Map<String, String> config = new TreeMap<>(topic.config());
-    config.putAll(SUSPENDED);
+    config.putAll(Limit.KEEP_EVERYTHING);
     return config;
   }
 
-  /** Replaces the suspended values in a topic's config overrides with the topic's own values. */
-  public static void undoSuspension(
-      BackupLedger ledger, String topic, Map<String, String> overrides) {
-    ledger
-        .get(BackupLedger.holdKey(topic))
-        .ifPresent(hold -> BackupLedger.originalsOfHold(hold).forEach((name, value) -> {
-          if (value.isEmpty()) {
-            overrides.remove(name);
-          } else {
-            overrides.put(name, value);
-          }
-        }));
+  /** Returns a topic's config overrides, with its own values in place of the suspended values. */
+  public static Map<String, String> withoutSuspension(BackupLedger ledger, String topic, Map<String, String> overrides) {
+    return ledger.get(BackupLedger.holdKey(topic))
+        .map(hold -> new Suspension(BackupLedger.originalsOfHold(hold), false).undo(overrides))
+        .orElse(overrides);
+  }
+
+  /** Keeps the provisioner from applying earlier requests to keep less to the restored records. */
+  public void voidRequests(Collection<TopicToRestore> topics) throws ExecutionException, InterruptedException {
+    if (topics.isEmpty()) {
+      return;
+    }
+    Memory memory = Memory.read(admin);
+    topics.forEach(topic -> memory.put(Fact.RESTORED_TOPIC, topic.name(), ""));
+    memory.save();
   }
 
   /** Returns the ledger entry that must be written before a topic is created. */
   public Map<String, String> holdEntry(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
-    return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, SUSPENDED.keySet()));
+    return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, Limit.KEEP_EVERYTHING.keySet()));
   }
 
   private String holdValue(TopicToRestore topic, Collection<String> names)
@@ -106,10 +112,10 @@ public final class Retention {
       boolean staysSuspended = wouldDelete && mayStaySuspended(topic);
       Map<String, String> config = new HashMap<>(configOf(topic));
       if (staysSuspended) {
-        List.of(MILLIS, BYTES).forEach(name -> config.put(name, SUSPENDED.get(name)));
+        EXPIRY.forEach(name -> config.put(name, Limit.KEEP_EVERYTHING.get(name)));
       }
       List<AlterConfigOp> operations = new ArrayList<>();
-      for (String name : LongerRetention.PROPERTIES) {
+      for (String name : Limit.PROPERTIES) {
         String value = config.get(name);
         operations.add(new AlterConfigOp(
             new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET));
@@ -117,7 +123,7 @@ public final class Retention {
       changes.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), operations);
       holds.put(
           BackupLedger.holdKey(topic.name()),
-          staysSuspended ? holdValue(topic, List.of(MILLIS, BYTES)) : null);
+          staysSuspended ? holdValue(topic, EXPIRY) : null);
     }
     if (!changes.isEmpty()) {
       Requests.retry(() -> admin.incrementalAlterConfigs(changes).all().get());
@@ -143,10 +149,9 @@ public final class Retention {
     Map<TopicPartition, Long> ends = new HashMap<>();
     long now = Instant.now().toEpochMilli();
     for (TopicToRestore topic : topics) {
-      long millis = limit(topic, MILLIS);
+      long millis = limit(topic, Limit.TIME);
       for (TopicPartition partition : topic.partitions()) {
-        if (millis >= 0
-            && millis < now
+        if (millis < now
             && topic.startOffset(partition) < topic.endOffset(partition)) {
           request.put(partition, OffsetSpec.forTimestamp(now - millis));
           ends.put(partition, topic.endOffset(partition));
@@ -170,29 +175,22 @@ public final class Retention {
   /** Returns whether {@code retention.bytes} would delete restored records at once. */
   public boolean exceedsSizeLimit(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
-    long bytes = limit(topic, BYTES);
-    return bytes >= 0
+    long bytes = limit(topic, Limit.SIZE);
+    return bytes != Limit.UNLIMITED
         && topic.partitions().stream()
             .flatMap(each -> topic.backupOf(each).flatMap(backup -> backup.segments).stream())
             .anyMatch(segments -> segments.losesSegmentAt(bytes));
   }
 
-  /** Returns whether the topic keeps more than declared until the provisioner decides. */
-  public boolean keepsMoreThanDeclared(TopicToRestore topic)
-      throws ExecutionException, InterruptedException {
-    return !configOf(topic).equals(topic.config());
+  /** Returns the retention settings that a topic gets instead of the declared settings. */
+  public Map<String, String> heldSettings(TopicToRestore topic) throws ExecutionException, InterruptedException {
+    Map<String, String> held = Limit.settingsIn(configOf(topic));
+    held.entrySet().removeAll(topic.config().entrySet());
+    return held;
   }
 
-  /**
-   * Returns a retention limit of a topic, or a negative number if it has none. The declared limit
-   * counts even if the saved limit is higher, because the provisioner may apply it at once.
-   */
-  private long limit(TopicToRestore topic, String name)
-      throws ExecutionException, InterruptedException {
-    Map<String, String> config = topic.config();
-    return config.getOrDefault(POLICY, defaults().get(POLICY)).contains("delete")
-        ? Long.parseLong(config.getOrDefault(name, defaults().get(name)).strip())
-        : -1;
+  private long limit(TopicToRestore topic, Limit limit) throws ExecutionException, InterruptedException {
+    return limit.amount(configOf(topic), defaults());
   }
 
   /**
@@ -205,19 +203,14 @@ public final class Retention {
         || settings.allows(Settings.Waiver.EXPIRED_RECORDS)) {
       return topic.config();
     }
-    return LongerRetention.merge(topic.config(), topic.backedUpTopic().config(), defaults());
+    TopicFacts facts = new TopicFacts(topic.config(), topic.backedUpTopic().config())
+        .empty(topic.partitions().stream().allMatch(each -> topic.offsetCount(each) == 0));
+    return RetentionRules.decide(facts, BrokerDefaults.uniform(defaults())).config();
   }
 
   private Map<String, String> defaults() throws ExecutionException, InterruptedException {
     if (defaults.isEmpty()) {
-      // Validating a topic returns the brokers' defaults under the names of the topic properties.
-      NewTopic probe = new NewTopic(BackupLedger.TOPIC + "_defaults", 1, (short) 1);
-      Config config = admin
-          .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
-          .config(probe.name())
-          .get();
-      LongerRetention.PROPERTIES.forEach(
-          name -> defaults.put(name, config.get(name).value()));
+      defaults.putAll(new DynamicConfigs(admin).fetchTopicDefaults());
     }
     return defaults;
   }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup.restore;
 
+import io.github.kafkak3s.program.admin.TopicRemover;
 import io.github.kafkak3s.backup.cluster.Groups;
 import io.github.kafkak3s.backup.cluster.History;
 import io.github.kafkak3s.backup.cluster.RestoreProgress;
@@ -288,7 +289,7 @@ public final class Restore {
   private void deleteEmptyTopic(TopicDescription topic)
       throws ExecutionException, InterruptedException {
     report.log("Replacing topic " + topic.name() + ", which has never had a record.");
-    admin.deleteTopics(List.of(topic.name())).all().get();
+    new TopicRemover(admin).delete(topic.name(), topic.topicId());
     // Compare the id, because a client may create the topic again at once.
     while (admin.listTopics().listings().get().stream()
         .anyMatch(each -> each.topicId().equals(topic.topicId()))) {

@@ -108,10 +108,11 @@ final class ServedRecords {
           + " remove restore from kafka.yaml. To keep them, raise the limit in the same commit.");
     } else if (expired > 0 || exceedsSize) {
       row.messages.add("Kafka deletes the old records at its next retention check.");
-      if (retention.keepsMoreThanDeclared(topic)) {
-        row.messages.add("If no commit has requested this limit, the provisioner holds it instead,"
-            + " and the records stay.");
-      }
+    }
+    Map<String, String> held = retention.heldSettings(topic);
+    if (!held.isEmpty()) {
+      row.messages.add("It has " + held + " instead of the declared retention, which differs from the"
+          + " backup. The status goal shows how to keep or delete the additional records.");
     }
   }
 }

@@ -290,6 +290,7 @@ final class TopicLoader {
         entries.keySet().stream()
             .flatMap(topic -> topic.partitions().stream())
             .collect(Collectors.toList()));
+    retention.voidRequests(entries.keySet());
     retention.resume(entries.keySet());
     entries.replaceAll((topic, entry) -> entry
         .asDone()

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.program.admin;
 
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +26,7 @@ public final class DynamicConfigs {
    * The number of resources per DescribeConfigs request. Kafka returns every property of each
    * resource, so a single response for all resources could fill the heap.
    */
-  private static final int RESOURCES_PER_REQUEST = 200;
+  public static final int RESOURCES_PER_REQUEST = 200;
 
   private final Admin admin;
 
@@ -91,6 +93,22 @@ public final class DynamicConfigs {
   public void delete(ConfigResource resource, String name)
       throws ExecutionException, InterruptedException {
     alter(resource, Collections.singletonMap(name, null));
+  }
+
+  public void deleteAll(ConfigResource resource, Collection<String> names) throws ExecutionException, InterruptedException {
+    Map<String, String> removals = new HashMap<>();
+    names.forEach(name -> removals.put(name, null));
+    alter(resource, removals);
+  }
+
+  /** Returns a new map of the values that a topic without overrides inherits. */
+  public Map<String, String> fetchTopicDefaults() throws ExecutionException, InterruptedException {
+    // Validating a topic returns the defaults under the names of the topic properties.
+    NewTopic probe = new NewTopic("__kafka_k3s_defaults", 1, (short) 1);
+    Config config = admin.createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true)).config(probe.name()).get();
+    Map<String, String> defaults = new HashMap<>();
+    config.entries().stream().filter(entry -> entry.value() != null).forEach(entry -> defaults.put(entry.name(), entry.value()));
+    return defaults;
   }
 
   /** Changes several overrides atomically. A null value deletes the override. */

@@ -12,7 +12,15 @@ public enum Fact {
   /** A fingerprint of the Secret that was last applied to a user. */
   PASSWORD("password"),
   /** The receipt for a request to keep fewer records. The subject is the id of the request. */
-  RETENTION_RECEIPT("retention");
+  RETENTION_RECEIPT("retention"),
+  /** The retention overrides that were last declared for a topic. */
+  DECLARED_RETENTION("topic"),
+  /** The id of the only topic that {@code state: absent} may delete. */
+  ABSENT_TOPIC("absent"),
+  /** A restore has created the topic, so its earlier requests to keep fewer records are void. */
+  RESTORED_TOPIC("restored"),
+  /** A marker whose absence shows that the memory is new or was lost. */
+  KNOWN("known");
 
   private final String token;
 

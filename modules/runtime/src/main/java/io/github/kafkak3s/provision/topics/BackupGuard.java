@@ -1,10 +1,12 @@
 package io.github.kafkak3s.provision.topics;
 
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import io.github.kafkak3s.program.retention.Suspension;
+import org.apache.kafka.clients.admin.NewTopic;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
-import io.github.kafkak3s.program.retention.LongerRetention;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
@@ -77,9 +79,6 @@ public final class BackupGuard {
   private final boolean isLedgerOffline;
   private final boolean hasBackup;
   private final List<Item> restores;
-
-  /** Null until a hold ends. */
-  private BrokerDefaults defaults;
 
   private BackupGuard(
       DesiredState state,
@@ -215,38 +214,48 @@ public final class BackupGuard {
             .isPresent();
   }
 
-  /** Returns the names of a topic's configs that a restore has overridden. */
-  public Set<String> heldConfigs(String topic) {
+  /** Returns the retention settings of a topic that a restore has turned off. */
+  Suspension suspensionOf(String topic) {
     return ledger
         .get(BackupLedger.holdKey(topic))
         .filter(hold -> !isGone(topic))
-        .map(hold -> BackupLedger.originalsOfHold(hold).keySet())
-        .orElse(Set.of());
+        .map(hold -> new Suspension(BackupLedger.originalsOfHold(hold), mayResume(topic)))
+        .orElse(Suspension.NONE);
+  }
+
+  private boolean mayResume(String topic) {
+    return restores.isEmpty() && !isLedgerOffline && !isUnfinished(topic) && pendingRecovery().isEmpty();
+  }
+
+  /** Returns the topics, declared or not, whose retention is suspended by a removed restore. */
+  List<String> topicsToResume() {
+    return ledger.entriesBelow(BackupLedger.holdKey("")).keySet().stream()
+        .filter(topic -> suspensionOf(topic).mayEnd())
+        .collect(Collectors.toList());
+  }
+
+  /** Records that the retention of the given topics has resumed. */
+  void endSuspensions(List<String> resumed, Log log) throws ExecutionException, InterruptedException {
+    Map<String, String> updates = new HashMap<>();
+    resumed.forEach(topic -> updates.put(BackupLedger.holdKey(topic), null));
+    ledger.write(updates);
+    resumed.forEach(topic -> log.printLine("topic " + topic + ": resume retention after the restore"));
   }
 
   /**
-   * Resumes the retention of restored topics once kafka.yaml has no {@code restore}. Also forgets
-   * the backups of topics that are declared absent, so that they can be declared again, and keeps
-   * those of vanished topics from expiring.
+   * Forgets restored topics that were deleted. Also forgets the backups of topics that are declared
+   * absent, so that they can be declared again, and keeps the backups of vanished topics from expiring.
    */
-  public void releaseHolds(Admin admin, Log log) throws ExecutionException, InterruptedException {
+  public void updateLedger(Admin admin) throws ExecutionException, InterruptedException {
     if (isLedgerOffline) {
       return;
     }
     Map<String, String> updates = new HashMap<>();
     for (String topic : ledger.entriesBelow(BackupLedger.holdKey("")).keySet()) {
-      if (pendingRestoreOf(topic).isPresent()) {
-        continue;
-      }
-      if (isGone(topic)) {
-        if (!topics.containsKey(topic) && admin.listTopics().names().get().contains(topic)) {
-          continue; // A restore has created the topic since this pass began.
-        }
+      if (pendingRestoreOf(topic).isEmpty() && isGone(topic)
+          && (topics.containsKey(topic) || isMissingOnController(admin, topic))) {
         updates.put(BackupLedger.holdKey(topic), null);
         updates.put(RestoredTopic.key(topic), null);
-      } else if (restores.isEmpty() && !isUnfinished(topic) && resumeRetention(admin, topic)) {
-        log.printLine("topic " + topic + ": resume retention after the restore");
-        updates.put(BackupLedger.holdKey(topic), null);
       }
     }
     for (Item topic : state.itemsOfKind("topic")) {
@@ -264,37 +273,13 @@ public final class BackupGuard {
     ledger.write(updates);
   }
 
-  /**
-   * Gives the held configs their original values, or the declared values if those keep more.
-   * Returns false while a broker may still apply a lower default than the declared one.
-   */
-  private boolean resumeRetention(Admin admin, String topic)
-      throws ExecutionException, InterruptedException {
-    if (defaults == null) {
-      defaults = BrokerDefaults.fetch(admin, state);
+  /** A lagging broker does not list a topic that a restore has just created. */
+  private static boolean isMissingOnController(Admin admin, String topic) throws InterruptedException {
+    try {
+      admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)), new CreateTopicsOptions().validateOnly(true)).all().get();
+      return true;
+    } catch (ExecutionException e) {
+      return false; // The topic exists, or the next pass checks again.
     }
-    Map<String, String> originals =
-        BackupLedger.originalsOfHold(ledger.get(BackupLedger.holdKey(topic)).orElseThrow());
-    originals.values().removeIf(String::isEmpty);
-    Map<String, String> resumed = state.itemsOfKind("topic").stream()
-        .filter(declared -> declared.name().equals(topic))
-        .findFirst()
-        .map(declared -> LongerRetention.merge(declared.options(), originals, defaults.declared()))
-        .orElse(originals);
-    Map<String, String> changes = new HashMap<>();
-    for (String name : heldConfigs(topic)) {
-      if (!resumed.containsKey(name) && hasBrokerWithLowerDefault(name)) {
-        return false;
-      }
-      changes.put(name, resumed.get(name));
-    }
-    new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic), changes);
-    return true;
-  }
-
-  private boolean hasBrokerWithLowerDefault(String name) {
-    return defaults.byBroker().values().stream()
-        .anyMatch(broker -> LongerRetention.keepsLess(
-            name, broker.get(name), defaults.declared().get(name)));
   }
 }

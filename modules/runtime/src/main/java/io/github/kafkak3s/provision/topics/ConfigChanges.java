@@ -1,5 +1,8 @@
 package io.github.kafkak3s.provision.topics;
 
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
 import io.github.kafkak3s.program.placement.EligibleLeaders;
@@ -22,8 +25,14 @@ import org.apache.kafka.common.config.ConfigResource;
 final class ConfigChanges {
   private final Admin admin;
   private final ChangeSet changes;
+  private final Stage stage;
 
   ConfigChanges(Admin admin, ChangeSet changes) {
+    this(admin, changes, Stage.SET);
+  }
+
+  ConfigChanges(Admin admin, ChangeSet changes, Stage stage) {
+    this.stage = stage;
     this.admin = admin;
     this.changes = changes;
   }
@@ -43,22 +52,10 @@ final class ConfigChanges {
       Map<String, String> desired,
       Map<String, String> actual)
       throws ExecutionException, InterruptedException {
-    List<AlterConfigOp> operations = new ArrayList<>();
-    List<String> differences = new ArrayList<>();
-    desired.forEach((name, value) -> {
-      String old = actual.get(name);
-      if (!value.equals(old)) {
-        operations.add(new AlterConfigOp(new ConfigEntry(name, value), OpType.SET));
-        differences.add(name + "=" + value + (old == null ? "" : " (was " + old + ")"));
-      }
-    });
-    actual.forEach((name, old) -> {
-      if (!desired.containsKey(name)) {
-        operations.add(new AlterConfigOp(new ConfigEntry(name, null), OpType.DELETE));
-        differences.add(name + " removed (was " + old + ")");
-      }
-    });
-    String description = owner + ": " + String.join(", ", differences);
+    List<AlterConfigOp> operations = differingProperties(desired, actual)
+        .map(name -> new AlterConfigOp(new ConfigEntry(name, desired.get(name)), desired.containsKey(name) ? OpType.SET : OpType.DELETE))
+        .collect(Collectors.toList());
+    String description = describe(owner, desired, actual);
     Optional<String> reasonToWait = Objects.equals(
             desired.get(MIN_IN_SYNC_REPLICAS_CONFIG), actual.get(MIN_IN_SYNC_REPLICAS_CONFIG))
         ? Optional.empty()
@@ -71,10 +68,24 @@ final class ConfigChanges {
     } else if (!operations.isEmpty()) {
       changes.add(
           subject,
-          ChangeSet.Stage.SET,
+          stage,
           description,
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
     }
     return reasonToWait.isPresent();
+  }
+
+  /** Returns the log line for a change. */
+  static String describe(String owner, Map<String, String> desired, Map<String, String> actual) {
+    return differingProperties(desired, actual)
+        .map(name -> name + (desired.containsKey(name) ? "=" + desired.get(name) : " removed")
+            + (actual.containsKey(name) ? " (was " + actual.get(name) + ")" : ""))
+        .collect(Collectors.joining(", ", owner + ": ", ""));
+  }
+
+  static Stream<String> differingProperties(Map<String, String> desired, Map<String, String> actual) {
+    return Stream.concat(desired.keySet().stream(), actual.keySet().stream())
+        .distinct()
+        .filter(name -> !Objects.equals(desired.get(name), actual.get(name)));
   }
 }

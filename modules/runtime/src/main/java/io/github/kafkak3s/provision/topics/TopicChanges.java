@@ -41,7 +41,7 @@ public final class TopicChanges {
   private final PlacementGoals goals;
   private final ClusterDefaults defaults;
   private final BackupGuard guard;
-  private final RetentionGuard retention;
+  private final TopicConfigs configs;
   private final ReplicaMover mover;
 
   public TopicChanges(
@@ -50,14 +50,14 @@ public final class TopicChanges {
       PlacementGoals goals,
       ClusterDefaults defaults,
       BackupGuard guard,
-      RetentionGuard retention,
+      TopicConfigs configs,
       ReplicaMover mover) {
     this.admin = admin;
     this.changes = changes;
     this.goals = goals;
     this.defaults = defaults;
     this.guard = guard;
-    this.retention = retention;
+    this.configs = configs;
     this.mover = mover;
   }
 
@@ -66,7 +66,7 @@ public final class TopicChanges {
       throws ExecutionException, InterruptedException {
     Map<String, List<Partition>> partitions = layout.partitions().stream()
         .collect(Collectors.groupingBy(partition -> partition.id().topic()));
-    Map<ConfigResource, Item> existing = new LinkedHashMap<>();
+    Map<String, Map<String, String>> existing = new LinkedHashMap<>();
     Set<String> undeclaredRestores = new TreeSet<>(guard.unfinishedTopics());
     for (Item topic : state.itemsOfKind("topic")) {
       String name = topic.name();
@@ -74,22 +74,28 @@ public final class TopicChanges {
       if (topic.isAbsent()) {
         continue;
       }
+      if (!partitions.containsKey(name)) {
+        configs.recordMissing(name, configOf(topic));
+      }
       if (guard.blockOf(name).isPresent()) {
         reportBlock(name);
       } else if (partitions.containsKey(name)) {
         comparePartitions(topic, partitions.get(name).size());
         checkReplicationFactor(topic, partitions.get(name), layout);
-        existing.put(DynamicConfigs.topicResource(name), topic);
+        existing.put(name, configOf(topic));
       } else {
         addTopicCreation(topic);
       }
     }
     undeclaredRestores.forEach(this::reportBlock);
-    Map<ConfigResource, Map<String, String>> overrides =
-        new DynamicConfigs(admin).fetchOverrides(existing.keySet());
-    for (Map.Entry<ConfigResource, Item> topic : existing.entrySet()) {
-      compareConfig(topic.getValue(), overrides.get(topic.getKey()));
-    }
+    configs.compare(existing, this::excludeReplicationSettings, new EmptyTopics(admin, partitions));
+  }
+
+  private static Map<String, String> configOf(Item topic) {
+    Map<String, String> config = topic.options();
+    config.remove(PARTITIONS);
+    config.remove(REPLICAS);
+    return config;
   }
 
   private void reportBlock(String topic) {
@@ -134,12 +140,7 @@ public final class TopicChanges {
     }
   }
 
-  private void compareConfig(Item topic, Map<String, String> actual)
-      throws ExecutionException, InterruptedException {
-    String name = topic.name();
-    Map<String, String> desired = topic.options();
-    desired.remove(PARTITIONS);
-    desired.remove(REPLICAS);
+  private void excludeReplicationSettings(String name, Map<String, String> desired, Map<String, String> actual) {
     defaults.capMinIsr(name, desired);
     if (MinIsrCaps.isCapped(actual) || mover.hasCapped(name)) {
       // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
@@ -151,35 +152,11 @@ public final class TopicChanges {
       // Keep the override, because without it the topic would inherit the old default.
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }
-    // Retention stays suspended for as long as kafka.yaml requests the restore that suspended it.
-    desired.keySet().removeAll(guard.heldConfigs(name));
-    actual.keySet().removeAll(guard.heldConfigs(name));
     // Keep undeclared throttle configs, because they were set by the mover or by another tool that
     // is running a reassignment.
     actual
         .keySet()
         .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
-    new ConfigChanges(admin, changes)
-        .compare(
-            DynamicConfigs.topicResource(name),
-            "topic " + name,
-            permittedConfigs(name, desired, actual),
-            actual);
-  }
-
-  /**
-   * Returns the desired overrides, except for those that would delete records without a request.
-   */
-  private Map<String, String> permittedConfigs(
-      String topic, Map<String, String> desired, Map<String, String> actual)
-      throws ExecutionException, InterruptedException {
-    RetentionGuard.Decision decision = retention.decide(topic, desired, actual);
-    if (decision.outcome() == RetentionGuard.Outcome.HOLD) {
-      changes.report(Subject.topic(topic), Code.KEEPS_LESS, decision.message());
-    } else if (decision.outcome() == RetentionGuard.Outcome.WAIT) {
-      changes.report(Subject.topic(topic), Code.AWAITING_BROKER_DEFAULTS, decision.message());
-    }
-    return decision.configs();
   }
 
   /**

@@ -1,74 +1,89 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.program.state.DesiredState.Item;
-import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
-import io.github.kafkak3s.provision.changes.Subject;
-import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import java.util.List;
-import java.util.Map;
-import java.util.Properties;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
+import io.github.kafkak3s.program.retention.TopicMemory;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.TopicListing;
-import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
+import java.util.TreeMap;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.KafkaFuture;
+import java.util.stream.Collectors;
+import io.github.kafkak3s.program.admin.TopicRemover;
+import java.util.concurrent.ExecutionException;
+import io.github.kafkak3s.program.state.DesiredState.Item;
+import java.util.List;
+import org.apache.kafka.clients.admin.TopicListing;
+import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.Subject;
+import java.util.Map;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 
 /**
  * Deletes each absent topic once. It records the id that the topic had when the provisioner first
  * looked for it, and only reports a later topic with the same name.
  */
 public final class TopicDeletions {
-  private static final String NO_TOPIC = "none";
+  private final Admin admin;
+  private final ChangeSet changes;
+  private final Map<String, Uuid> permitted = new TreeMap<>();
 
-  private final Properties firstIds;
+  /** The timeout of an earlier deletion, which spares the others the same wait. Null if none. */
+  private Throwable timeout;
 
-  /**
-   * Creates an instance.
-   *
-   * @param firstIds the recorded ids by topic name, which this instance updates
-   */
-  public TopicDeletions(Properties firstIds) {
-    this.firstIds = firstIds;
+  public TopicDeletions(Admin admin, ChangeSet changes) {
+    this.admin = admin;
+    this.changes = changes;
   }
 
-  public void compare(Admin admin, ChangeSet changes, DesiredState state)
-      throws ExecutionException, InterruptedException {
-    Set<String> absent = state.itemsOfKind("topic").stream()
-        .filter(Item::isAbsent)
-        .map(Item::name)
-        .collect(Collectors.toCollection(TreeSet::new));
-    firstIds.keySet().retainAll(absent);
+  /** Finds the topics to delete, and records their ids. */
+  public void compare(DesiredState state, TopicMemory memory) throws ExecutionException, InterruptedException {
+    List<String> absent = state.itemsOfKind("topic").stream().filter(Item::isAbsent).map(Item::name).collect(Collectors.toList());
     if (absent.isEmpty()) {
       return;
     }
     Map<String, TopicListing> existing = admin.listTopics().namesToListings().get();
     for (String name : absent) {
-      if (!existing.containsKey(name)) {
-        firstIds.putIfAbsent(name, NO_TOPIC);
-        continue;
-      }
-      Uuid id = existing.get(name).topicId();
-      firstIds.putIfAbsent(name, id.toString());
-      if (id.toString().equals(firstIds.getProperty(name))) {
-        changes.add(
-            Subject.topic(name),
-            Stage.DELETE,
-            "delete topic " + name,
-            () -> admin.deleteTopics(TopicCollection.ofTopicIds(List.of(id))).all());
+      TopicListing topic = existing.get(name);
+      if (topic == null) {
+        memory.recordGone(name);
+      } else if (memory.recordFirstId(name, topic.topicId().toString())) {
+        permitted.put(name, topic.topicId());
       } else {
         changes.report(
             Subject.topic(name),
             Code.TOPIC_REAPPEARED,
-            "Topic " + name
-                + " is declared absent, but has been created again. The next provisioner"
-                + " pod will delete it. To keep the topic, remove state: absent. Otherwise stop the"
+            "Topic " + name + " is declared absent, but is not deleted, because it may have been created again since that commit."
+                + " To keep the topic, remove its entry from kafka.yaml. Otherwise stop the"
                 + " client that creates it, and delete it with kafka-topics.");
       }
     }
+  }
+
+  /** Adds the deletions to the pass. The recorded ids must have been saved. */
+  public void addChanges() {
+    permitted.forEach((name, id) -> changes.add(Subject.topic(name), Stage.DELETE, "delete topic " + name, () -> delete(name, id)));
+  }
+
+  private KafkaFuture<Void> delete(String name, Uuid id) {
+    KafkaFutureImpl<Void> result = new KafkaFutureImpl<>();
+    if (timeout != null) {
+      result.completeExceptionally(timeout);
+      return result;
+    }
+    try {
+      new TopicRemover(admin).delete(name, id);
+      result.complete(null);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof TimeoutException) {
+        timeout = e.getCause();
+      }
+      result.completeExceptionally(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      result.completeExceptionally(e);
+    }
+    return result;
   }
 }

@@ -1,9 +1,8 @@
-package io.github.kafkak3s.provision.topics;
+package io.github.kafkak3s.program.retention;
 
 import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_CONFIG;
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
-import io.github.kafkak3s.program.retention.Limit;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,9 +21,9 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** The retention defaults that topics inherit, under the names of the topic config properties. */
-final class BrokerDefaults {
+public final class BrokerDefaults {
   /** The assumed defaults of a broker that does not answer. They keep nothing. */
-  static final Map<String, String> UNKNOWN = Map.of(
+  private static final Map<String, String> UNKNOWN = Map.of(
       CLEANUP_POLICY_CONFIG,
       "compact,delete",
       Limit.TIME.property(),
@@ -46,7 +45,7 @@ final class BrokerDefaults {
    *
    * @param running the defaults of each broker that answered, by node id; not empty
    */
-  BrokerDefaults(DesiredState state, Map<String, Map<String, String>> running) {
+  public BrokerDefaults(DesiredState state, Map<String, Map<String, String>> running) {
     declared = new HashMap<>(running.values().iterator().next());
     declared.putAll(state.mergedOptionsOfKind("inherited"));
     byBroker = new TreeMap<>(running);
@@ -57,7 +56,12 @@ final class BrokerDefaults {
     }
   }
 
-  static BrokerDefaults fetch(Admin admin, DesiredState state)
+  /** Returns the defaults of a cluster whose brokers all run with the given values. */
+  public static BrokerDefaults uniform(Map<String, String> values) {
+    return new BrokerDefaults(new DesiredState(List.of()), Map.of("all", values));
+  }
+
+  public static BrokerDefaults fetch(Admin admin, DesiredState state)
       throws ExecutionException, InterruptedException {
     List<ConfigResource> brokers = admin.describeCluster().nodes().get().stream()
         .map(node -> DynamicConfigs.brokerResource(node.id()))
@@ -111,13 +115,24 @@ final class BrokerDefaults {
   }
 
   /** Returns the defaults that apply once all brokers run this commit. */
-  Map<String, String> declared() {
+  public Map<String, String> declared() {
     return declared;
   }
 
   /** Returns the defaults of each running or declared broker, by node id. */
   Map<String, Map<String, String>> byBroker() {
     return byBroker;
+  }
+
+  public boolean isDown(String brokerId) {
+    return byBroker.get(brokerId).equals(UNKNOWN);
+  }
+
+  /** Returns the most that a topic keeps on any broker, now or with the declared defaults. */
+  long largestAmount(Limit limit, Map<String, String> overrides) {
+    return byBroker.values().stream()
+        .mapToLong(defaults -> limit.amount(overrides, defaults))
+        .reduce(limit.amount(overrides, declared), Math::max);
   }
 
   /** Returns the defaults of the running broker on which a topic keeps the least. */

@@ -1,0 +1,57 @@
+package io.github.kafkak3s.program.retention;
+
+import java.util.Optional;
+import java.util.Map;
+/** The config overrides that a topic gets now, and the reason if they are not the declared ones. */
+public final class Decision {
+  /** The reasons for a decision. */
+  public enum Outcome {
+    /** Nothing is left to decide. */
+    APPLY,
+    /** A declared setting would delete records without a request. */
+    HOLD,
+    /** An application or a person has enabled compaction, and kafka.yaml has no policy. */
+    KEEP_COMPACTION,
+    /** A setting can be applied once all brokers run with the declared defaults. */
+    WAIT,
+    /** A requested reduction is applied once {@code restore} is removed. */
+    SUSPENDED,
+    /** Only a commit that keeps more is applied. */
+    PAUSED
+  }
+
+  private final Outcome outcome;
+  private final Map<String, String> config;
+  private final Map<Limit, Long> keptAmounts;
+  private final Optional<String> awaitedBroker;
+
+  Decision(Outcome outcome, Map<String, String> config, Map<Limit, Long> keptAmounts, Optional<String> awaitedBroker) {
+    this.outcome = outcome;
+    this.config = config;
+    this.keptAmounts = keptAmounts;
+    this.awaitedBroker = awaitedBroker;
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  public Map<String, String> config() {
+    return config;
+  }
+
+  /** Returns the limits that stay higher than declared, with the amount that a request must name. */
+  public Map<Limit, Long> keptAmounts() {
+    return keptAmounts;
+  }
+
+  /** Returns the id of a broker whose defaults postpone a part of the change. */
+  public Optional<String> awaitedBroker() {
+    return awaitedBroker;
+  }
+
+  /** Returns whether no part of the change waits for a broker or for the end of a pause. */
+  public boolean isFinal() {
+    return outcome != Outcome.PAUSED && awaitedBroker.isEmpty();
+  }
+}
