@@ -226,7 +226,7 @@ class RestarterTest {
       "ready": 0, "conditions": [{"status": "True"}] | 999 | typo   | true  |
       """)
   void deletesOnlyJobThatCannotStartAndIsInTheWay(
-      String status, int age, String image, boolean isPvcDeleted, String reason) {
+      String status, int observedSeconds, String image, boolean isPvcDeleted, String reason) {
     String template = """
         "spec": {"template": {"spec": {"initContainers": [{"image": "%s"}],
           "volumes": [{"persistentVolumeClaim": {"claimName": "data-kafka-0"}}]}}}""";
@@ -239,7 +239,7 @@ class RestarterTest {
         new Response(
             200,
             list.formatted(
-                template.formatted(image), status, ClusterObjects.NOW.minusSeconds(age))));
+                template.formatted(image), status, ClusterObjects.NOW.minusSeconds(9_999))));
     responses.put(
         "GET " + BATCH + "cronjobs/backup",
         new Response(200, "{\"spec\": {\"jobTemplate\": {" + template.formatted("restic") + "}}}"));
@@ -249,6 +249,12 @@ class RestarterTest {
             200, isPvcDeleted ? "{\"metadata\": {\"deletionTimestamp\": \"now\"}}" : "{}"));
     responses.put("DELETE " + BATCH + "jobs/run", new Response(200, "{}"));
 
+    // An earlier outage of the node does not count, because the pod was ready afterwards.
+    jobs.poll(ClusterObjects.NOW.minusSeconds(3_000));
+    Response current = responses.put(LIST_JOBS, new Response(200, list.formatted(template.formatted(image), "\"ready\": 1", ClusterObjects.NOW)));
+    jobs.poll(ClusterObjects.NOW.minusSeconds(2_000));
+    responses.put(LIST_JOBS, current);
+    jobs.poll(ClusterObjects.NOW.minusSeconds(observedSeconds));
     jobs.poll(ClusterObjects.NOW);
 
     if (reason == null) {

@@ -1,5 +1,8 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.memory.Memory;
 import static io.github.kafkak3s.backup.BackupCluster.await;
 import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
 import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
@@ -53,6 +56,7 @@ class RestoreTest {
       "misconfigured",
       "contested",
       "emptied",
+ "keyed",
       "aged",
       "purged",
       "large");
@@ -280,7 +284,7 @@ class RestoreTest {
   }
 
   @Test
-  void topicKeepsSavedPolicyAndSuspendsShorterDeclaredRetention() throws Exception {
+  void topicKeepsSavedCompactionIfNoPolicyIsDeclared() throws Exception {
     cluster.deleteTopics("purged");
     cluster.restore(
         "restore/topic/purged=purged",
@@ -291,9 +295,18 @@ class RestoreTest {
         Map.of(
             "cleanup.policy", "compact",
             "delete.retention.ms", "999999999",
-            "retention.ms", "-1",
-            "retention.bytes", "-1"),
+            "retention.ms", "1"),
         cluster.topicConfig("purged"));
+  }
+
+  @Test
+  void topicThatWasSavedWithoutItsDeclaredCompactionLosesNothing() throws Exception {
+    cluster.deleteTopics("keyed");
+    String log = cluster.restore("restore/topic/keyed=keyed", "declared/keyed/state=present", "declared/keyed/config/cleanup.policy=compact");
+    assertContains("instead of the declared retention", log);
+    assertEquals(Limit.KEEP_EVERYTHING, cluster.topicConfig("keyed"));
+    assertEquals(records(RECORDS), cluster.read("keyed", 0));
+    assertTrue(Memory.read(cluster.admin()).get(Fact.RESTORED_TOPIC, "keyed").isPresent());
   }
 
   @Test

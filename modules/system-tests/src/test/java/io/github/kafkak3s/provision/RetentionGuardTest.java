@@ -1,5 +1,15 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.Fact;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.state.DesiredState;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import io.github.kafkak3s.program.memory.Memory;
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,6 +52,7 @@ class RetentionGuardTest {
   private static final int WAITING = 1;
   private static final int HELD = 2;
   private static final Map<String, String> FOREVER = Map.of("retention.ms", "-1");
+  private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact");
 
   private static PlaintextCluster cluster;
   private static BareNode leader;
@@ -57,6 +68,7 @@ class RetentionGuardTest {
     otherBroker = cluster.startBroker(1).awaitPort(BareNodes.CLIENT_PORT);
     cluster.awaitBrokers(0, 1);
     cluster.createTopic("expiring", 0, Map.of("retention.ms", "1"));
+    cluster.runPass(new DesiredState(List.of()), new Log(line -> {}));
   }
 
   private static PropertiesLines withFrequentRetentionChecks(PropertiesLines config) {
@@ -73,13 +85,13 @@ class RetentionGuardTest {
   @Test
   void keepsRecordsOfAdoptedCompactedTopic() throws Exception {
     createFilledTopic("customers", Map.of("cleanup.policy", "compact"));
-    GeneratedCommit adopted = first(topic("customers", "max.message.bytes: 500000"));
+    GeneratedCommit adopted = first(topic("customers", "retention.ms: 7d"));
     assertTrue(deploy(adopted, HELD).contains("set \"cleanup.policy: compact\""));
     assertEquals(
-        Map.of("cleanup.policy", "compact", "max.message.bytes", "500000"),
+        Map.of("cleanup.policy", "compact", "retention.ms", "604800000"),
         cluster.overridesOf("customers"));
     assertRemaining(RECORDS, "customers");
-    deploy(adopted.next(topic("customers", "cleanup.policy: compact")), APPLIED);
+    deploy(adopted.next(topic("customers", "retention.ms: 7d, cleanup.policy: compact")), APPLIED);
     assertRemaining(RECORDS, "customers");
   }
 
@@ -106,6 +118,8 @@ class RetentionGuardTest {
     deploy(lowered.next(topic("reverted", "retention.ms: -1")), APPLIED);
     writeOldRecords("reverted");
     deploy(lowered, HELD);
+    loseMemory();
+    deploy(lowered, HELD);
     assertRemaining(RECORDS, "reverted");
   }
 
@@ -119,9 +133,10 @@ class RetentionGuardTest {
     new DynamicConfigs(cluster.admin()).alter(DynamicConfigs.topicResource("manual"), FOREVER);
     cluster.awaitMetadataOnAllBrokers();
     writeOldRecords("manual");
-    assertTrue(deploy(lowered, HELD).contains("set \"retention.ms: -1\""));
+    String output = deploy(lowered, HELD);
+    assertTrue(output.contains("set \"retention.ms: -1\""), output);
     assertRemaining(RECORDS, "manual");
-    deploy(lowered.next(forever).next(day), APPLIED);
+    deploy(confirm(lowered, output, day), APPLIED);
     assertRemaining(0, "manual");
   }
 
@@ -135,6 +150,119 @@ class RetentionGuardTest {
             .next(topic("skipped", "retention.ms: 10d, max.message.bytes: 500000")),
         APPLIED);
     assertRemaining(0, "skipped");
+  }
+
+  @Test
+  void compactsEmptyTopicWithoutRequest() throws Exception {
+    cluster.createTopic("early", 0, Map.of());
+    deploy(first(topic("early", "cleanup.policy: compact")), APPLIED);
+    assertEquals(COMPACT, cluster.overridesOf("early"));
+  }
+
+  @Test
+  void neitherExpiresNorCompactsUntilDeclaredCompactionIsConfirmed() throws Exception {
+    createFilledTopic("keys", Map.of("retention.ms", "31536000000"));
+    String compact = topic("keys", "cleanup.policy: compact");
+    String output = deploy(first(compact), HELD);
+    assertTrue(output.contains("the topic grows"), output);
+    assertEquals(Limit.KEEP_EVERYTHING, cluster.overridesOf("keys"));
+    deploy(confirm(first(compact), output, compact), APPLIED);
+    assertEquals(COMPACT, cluster.overridesOf("keys"));
+    assertRemaining(RECORDS, "keys");
+  }
+
+  @Test
+  void neitherExpiresNorCompactsAfterCompactionIsReverted() throws Exception {
+    GeneratedCommit original = first(topic("events", ""));
+    cluster.createTopic("events", 0, Map.of());
+    deploy(original.next(topic("events", "cleanup.policy: compact")), APPLIED);
+    writeOldRecords("events");
+    deploy(original, HELD);
+    assertEquals(FOREVER, cluster.overridesOf("events"));
+    assertRemaining(RECORDS, "events");
+  }
+
+  @Test
+  void freesFullDiskTwiceWithTheSameEdit() throws Exception {
+    cluster.createTopic("full", 0, FOREVER);
+    GeneratedCommit normal = first(topic("full", "retention.ms: -1"));
+    for (int incident = 0; incident < 2; incident++) {
+      writeOldRecords("full");
+      deploy(normal.next(topic("full", "retention.ms: 1h")), APPLIED);
+      assertRemaining(0, "full");
+      deploy(normal, APPLIED);
+    }
+  }
+
+  @Test
+  void appliesRequestOfEarlierReleaseOnlyOnce() throws Exception {
+    createFilledTopic("released", FOREVER);
+    List<String> lowered = List.of("replaces released time=-1 id=3fa9c1d2e4b5", "topic released retention.ms=1000");
+    loseMemory();
+    deploy(lowered, APPLIED);
+    assertTrue(cluster.admin().describeClientQuotas(ClientQuotaFilter.all()).entities().get()
+        .containsKey(new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "kafka-k3s-retention-3fa9c1d2e4b5"))));
+    assertRemaining(0, "released");
+    deploy(List.of("topic released retention.ms=-1"), APPLIED);
+    writeOldRecords("released");
+    deploy(lowered, HELD);
+    assertRemaining(RECORDS, "released");
+  }
+
+  @Test
+  void deletesAbsentTopicOnlyOnce() throws Exception {
+    createFilledTopic("phoenix", FOREVER);
+    GeneratedCommit absent = first("topics: {phoenix: {}}").next("topics: {phoenix: {state: absent}}");
+    assertTrue(deploy(absent, APPLIED).contains("delete topic phoenix"));
+    createFilledTopic("phoenix", FOREVER);
+    GeneratedCommit later = absent.next("topics: {phoenix: {state: absent}, neighbour: {partitions: 1}}");
+    deploy(later, HELD);
+    loseMemory();
+    deploy(later, HELD);
+    assertRemaining(RECORDS, "phoenix");
+  }
+
+  @Test
+  void pauseLetsOnlyCommitsThatKeepMoreThrough() throws Exception {
+    String paused = "provisioner: {paused: true}";
+    cluster.createTopic("pay", 0, Map.of());
+    GeneratedCommit raised = first(topic("pay", "")).next(topic("pay", "retention.ms: -1"), paused);
+    deploy(raised, APPLIED);
+    writeOldRecords("pay");
+    GeneratedCommit lowered = raised.next(topic("pay", "retention.ms: 90d"), paused);
+    deploy(lowered, HELD);
+    assertEquals(FOREVER, cluster.overridesOf("pay"));
+    assertRemaining(RECORDS, "pay");
+
+    Map<String, String> emergency = Map.of("retention.ms", "1000");
+    new DynamicConfigs(cluster.admin()).alter(DynamicConfigs.topicResource("pay"), emergency);
+    cluster.awaitMetadataOnAllBrokers();
+    deploy(lowered, HELD);
+    assertEquals(emergency, cluster.overridesOf("pay"));
+  }
+
+  @Test
+  void repairsOverrideThatOneBrokerKeptFromDeletedTopic() throws Exception {
+    cluster.createTopic("stale", 1, Map.of("retention.ms", "1000", "max.message.bytes", "99"));
+    cluster.createTopic("clean", 1, Map.of("retention.ms", "1000"));
+    cluster.admin().deleteTopics(List.of("stale")).all().get();
+    deploy(List.of("topic clean absent"), APPLIED);
+    cluster.createTopic("stale", 1, Map.of());
+    cluster.createTopic("clean", 1, Map.of());
+    List<String> state = List.of("topic stale", "topic clean");
+    List<String> log = new ArrayList<>();
+    try (Reconciler running = new Reconciler(
+        new Arguments("unused.state", directory.resolve("client.properties").toString()), new DesiredState(state), new Log(log::add))) {
+      assertEquals(List.of(), running.runPass().unapplied());
+      otherBroker.stop().startAndAwaitClientPort();
+      cluster.awaitBrokers(0, 1);
+      cluster.awaitMetadataOnAllBrokers();
+      assertEquals(List.of(), running.runPass().unapplied());
+    }
+    assertEquals(List.of(
+        "topic stale: max.message.bytes removed (was 99), retention.ms removed (was 1000)",
+        "topic stale: reset max.message.bytes and retention.ms, which a broker had kept after the removal"), log);
+    assertEquals(Provision.APPLIED_MESSAGE, deploy(state, APPLIED));
   }
 
   @Test
@@ -165,9 +293,25 @@ class RetentionGuardTest {
         + config + "}}}";
   }
 
+  /** Runs the command that a hold has printed. */
+  private static GeneratedCommit confirm(GeneratedCommit commit, String output, String spec) {
+    return commit.confirming(output.replaceFirst("(?s).*-Dkafka-k3s.deleteRecords=(\\S+).*", "$1"), spec);
+  }
+
+  private static void loseMemory() throws Exception {
+    Memory memory = Memory.read(cluster.admin());
+    Stream.of(Fact.values()).forEach(fact -> memory.retain(fact, Set.of()));
+    memory.save();
+    cluster.awaitMetadataOnAllBrokers();
+  }
+
   /** Runs one pass of the provisioner, and returns its output. */
   private String deploy(GeneratedCommit commit, int exitCode) throws Exception {
-    Path state = Files.write(directory.resolve("cluster.state"), commit.stateLines());
+    return deploy(commit.stateLines(), exitCode);
+  }
+
+  private String deploy(List<String> lines, int exitCode) throws Exception {
+    Path state = Files.write(directory.resolve("cluster.state"), lines);
     Path client = Files.writeString(
         directory.resolve("client.properties"), "bootstrap.servers=" + cluster.addressOf(0));
     List<String> output = ProvisionerRun.inTestJvm(

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.sequences;
 
+import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.sequences.Declaration.Access;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,15 +158,13 @@ final class Clients implements AutoCloseable {
     return offsets;
   }
 
-  long retentionMillis(String topic) throws Exception {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    return Long.parseLong(admin
-        .describeConfigs(List.of(resource))
-        .all()
-        .get()
-        .get(resource)
-        .get("retention.ms")
-        .value());
+  String configValue(String topic, String property) throws Exception {
+    return new DynamicConfigs(admin).effectiveConfigEntry(DynamicConfigs.topicResource(topic), property).value();
+  }
+
+  void setConfig(String topic, Map<String, String> overrides) throws Exception {
+    new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic), overrides);
+    awaitMetadata();
   }
 
   /** Returns the access that a user's ACLs grant. A leftover password counts as read access. */

@@ -21,6 +21,7 @@ enum Event {
 
   SHORTEN_RETENTION(1),
   KEEP_FOREVER(1),
+  COMPACT(2),
   REMOVE_RETENTION(1),
   MOVE_RETENTION_TO_CLUSTER(1),
   DECLARE_TOPIC_ABSENT(1),
@@ -38,7 +39,12 @@ enum Event {
 
   /** The next backup or restore is terminated midway, and its Job is not retried at once. */
   KILL_JOB(2),
-  KILL_PROVISIONER(1),
+  /** Replaces the provisioner's pod. */
+  KILL_PROVISIONER(2),
+  /** While the pod is replaced, orders is created if necessary, compacted and written to. */
+  COMPACT_BY_HAND(1),
+  /** Like {@link #COMPACT_BY_HAND}, but turns off compaction and expiry. */
+  KEEP_FOREVER_BY_HAND(1),
   /** Deletes the topic orders by accident. */
   DELETE_TOPIC(3),
   /** An application creates the topic orders. */
@@ -87,7 +93,8 @@ enum Event {
       case RESTORE_ORDERS, RESTORE_ALL -> List.of(WRITE, WRITE, RESTORE_BOTH, REMOVE_RESTORE);
       case RESTORE_MISSPELLED, SKIP_COMMIT ->
         List.of(REVOKE_USER, REVOKE_WRITES, SHORTEN_RETENTION);
-      case SHORTEN_RETENTION, DECLARE_TOPIC_ABSENT -> List.of(REVERT, KEEP_FOREVER, RESTORE_COPY);
+      case SHORTEN_RETENTION, DECLARE_TOPIC_ABSENT, COMPACT -> List.of(REVERT, KEEP_FOREVER, RESTORE_COPY, COMPACT_BY_HAND, KEEP_FOREVER_BY_HAND);
+      case COMPACT_BY_HAND, KEEP_FOREVER_BY_HAND -> List.of(BACK_UP, KILL_PROVISIONER, COMPACT);
       case CREATE_TOPIC, LOSE_DISK, REVEAL_REPOSITORY -> List.of(WRITE, PRUNE);
       default -> List.of();
     };

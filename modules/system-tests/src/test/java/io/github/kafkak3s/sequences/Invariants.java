@@ -35,6 +35,9 @@ final class Invariants {
   /** The lost records that must come back without a commit, because all disks were lost. */
   private final Set<StoredRecord> awaitingRecovery = new HashSet<>();
 
+  /** The records that a manual change has protected after the deployed commit had its effect. */
+  private final Set<StoredRecord> keptByHand = new HashSet<>();
+
   private Set<StoredRecord> served = new HashSet<>();
 
   Invariants(LocalDeployment cluster, BackupStorage storage) {
@@ -44,6 +47,15 @@ final class Invariants {
 
   void recordWrites(Set<StoredRecord> records) {
     served.addAll(records);
+  }
+
+  void recordKeptByHand(Set<StoredRecord> records) {
+    keptByHand.addAll(records);
+  }
+
+  /** Records that a commit has changed the topic orders, and may delete its records again. */
+  void recordNewDeclaration() {
+    keptByHand.clear();
   }
 
   /** Accepts the records that a failure has just destroyed as lost. */
@@ -88,6 +100,7 @@ final class Invariants {
     Set<StoredRecord> missing = served;
     served = cluster.records();
     missing.removeAll(served);
+    require(Collections.disjoint(missing, keptByHand), Kind.RECORDS_DELETED, "a deletion was repeated for " + describe(missing));
     // A restored copy is not declared, so its retention resumes when its restore is removed.
     missing.removeIf(record -> deployed.asksToDeleteRecordsOf(record.topic())
         || !deployed.presentTopics().contains(record.topic()));
@@ -188,8 +201,12 @@ final class Invariants {
         topics.equals(deployed.presentTopics()),
         Kind.FALSE_SUCCESS,
         claim + "the topics are " + topics);
+    if (deployed.orders() != Retention.ABSENT) {
+      String policy = clients.configValue(Declaration.ORDERS, "cleanup.policy");
+      require(policy.equals(deployed.orders() == Retention.COMPACTED ? "compact" : "delete"), Kind.FALSE_SUCCESS, claim + "cleanup.policy is " + policy);
+    }
     if (deployed.orders() == Retention.ONE_DAY && deployed.restore().isEmpty()) {
-      long millis = clients.retentionMillis(Declaration.ORDERS);
+      long millis = Long.parseLong(clients.configValue(Declaration.ORDERS, "retention.ms"));
       require(
           millis == Duration.ofDays(1).toMillis(),
           Kind.FALSE_SUCCESS,

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.sequences;
 
+import io.github.kafkak3s.program.retention.Limit;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,6 +54,7 @@ final class Sequence {
 
   private Declaration deployed = Declaration.INITIAL;
   private boolean skipsNextCommit;
+  private boolean hasUndeployedCommit;
 
   Sequence(Path directory, String address, PrintStream log) throws Exception {
     this.log = log;
@@ -109,6 +111,9 @@ final class Sequence {
       case RECOVER -> recover();
       case SHORTEN_RETENTION -> commit(head.with(Retention.ONE_DAY));
       case KEEP_FOREVER -> commit(head.with(Retention.FOREVER));
+      case COMPACT -> commit(head.with(Retention.COMPACTED));
+      case COMPACT_BY_HAND -> changeByHand(Map.of("cleanup.policy", "compact"));
+      case KEEP_FOREVER_BY_HAND -> changeByHand(Limit.KEEP_EVERYTHING);
       case REMOVE_RETENTION -> commitIfKeptForever(head.with(Retention.INHERITED));
       case MOVE_RETENTION_TO_CLUSTER -> commitIfKeptForever(head.withRetentionMovedToCluster());
       case DECLARE_TOPIC_ABSENT -> commit(head.with(Retention.ABSENT));
@@ -144,6 +149,19 @@ final class Sequence {
     String value = "event " + startedEvents.size();
     invariants.recordWrites(cluster.clients().writeAndConsume(deployed.presentTopics(), value));
     invariants.checkRecords(deployed);
+  }
+
+  private void changeByHand(Map<String, String> overrides) throws Exception {
+    boolean isSettled = cluster.provisioner().reportsMatch() && deployed.restore().isEmpty() && !hasUndeployedCommit;
+    cluster.provisioner().delete();
+    Clients clients = cluster.clients();
+    clients.createTopic(ORDERS);
+    clients.setConfig(ORDERS, overrides);
+    Set<Clients.StoredRecord> written = clients.writeAndConsume(Set.of(ORDERS), "event " + startedEvents.size());
+    invariants.recordWrites(written);
+    if (isSettled) {
+      invariants.recordKeptByHand(written);
+    }
   }
 
   private void deleteTopic(String topic) throws Exception {
@@ -185,6 +203,10 @@ final class Sequence {
   }
 
   private void deployUnlessSkipped() throws Exception {
+    if (git.head().declaration().orders() != deployed.orders()) {
+      invariants.recordNewDeclaration();
+    }
+    hasUndeployedCommit = skipsNextCommit;
     if (!skipsNextCommit) {
       deploy();
       runJobs();
@@ -309,7 +331,7 @@ final class Sequence {
     }
     if (cluster.provisioner().holdsRetention()) {
       takeStepOnce("declare the retention that the provisioner holds");
-      commit(deployed.with(Retention.FOREVER));
+      commit(deployed.with(Retention.EVERYTHING));
       return true;
     }
     return false;
