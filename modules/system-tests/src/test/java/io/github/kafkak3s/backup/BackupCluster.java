@@ -261,7 +261,7 @@ final class BackupCluster implements AutoCloseable {
     List<Path> classpath = new ArrayList<>();
     classpath.addAll(
         mainClass.equals(Main.class.getName())
-            ? List.of(backupJar, CaseFiles.runtimeJar("placement"))
+            ? List.of(backupJar)
             : List.of(CaseFiles.runtimeJar("provision")));
     classpath.add(Classpath.locationOf(BackupWorkload.class));
     classpath.addAll(Classpath.of("kafka-" + release).jars());

@@ -295,7 +295,7 @@ class RetentionGuardTest {
 
   /** Runs the command that a hold has printed. */
   private static GeneratedCommit confirm(GeneratedCommit commit, String output, String spec) {
-    return commit.confirming(output.replaceFirst("(?s).*-Dkafka-k3s.deleteRecords=(\\S+).*", "$1"), spec);
+    return commit.confirm(output.replaceFirst("(?s).*-Dkafka-k3s.deleteRecords=(\\S+).*", "$1"), spec);
   }
 
   private static void loseMemory() throws Exception {

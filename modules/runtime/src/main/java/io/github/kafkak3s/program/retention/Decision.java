@@ -24,12 +24,18 @@ public final class Decision {
   private final Map<String, String> config;
   private final Map<Limit, Long> keptAmounts;
   private final Optional<String> awaitedBroker;
+ private final boolean staysSuspended;
 
-  Decision(Outcome outcome, Map<String, String> config, Map<Limit, Long> keptAmounts, Optional<String> awaitedBroker) {
+ Decision(Outcome outcome, Map<String, String> config) {
+ this(outcome, config, Map.of(), Optional.empty(), false);
+}
+
+  Decision(Outcome outcome, Map<String, String> config, Map<Limit, Long> keptAmounts, Optional<String> awaitedBroker, boolean staysSuspended) {
     this.outcome = outcome;
     this.config = config;
     this.keptAmounts = keptAmounts;
     this.awaitedBroker = awaitedBroker;
+ this.staysSuspended = staysSuspended;
   }
 
   public Outcome outcome() {
@@ -48,6 +54,11 @@ public final class Decision {
   /** Returns the id of a broker whose defaults postpone a part of the change. */
   public Optional<String> awaitedBroker() {
     return awaitedBroker;
+  }
+
+  /** Returns whether a kept amount cannot be lowered before {@code restore} is removed. */
+  public boolean staysSuspended() {
+    return staysSuspended;
   }
 
   /** Returns whether no part of the change waits for a broker or for the end of a pause. */

@@ -31,10 +31,15 @@ public final class RetentionRules {
   /** The live overrides, without a restore's suspension. */
   private final Map<String, String> current;
 
+  /** The properties that stay suspended in this pass. */
+  private final Set<String> suspended;
+
   private RetentionRules(TopicFacts topic, BrokerDefaults defaults) {
     this.topic = topic;
     this.defaults = defaults;
     this.current = topic.suspension.undo(topic.live);
+ boolean resumes = topic.suspension.mayEnd() && !topic.isPaused;
+ this.suspended = resumes ? Set.of() : topic.suspension.propertiesIn(topic.live);
   }
 
   /** Returns the decision if it does not depend on the brokers' defaults, because nothing differs. */
@@ -43,8 +48,8 @@ public final class RetentionRules {
       return Optional.empty();
     }
     return Optional.of(topic.isPaused
-        ? new Decision(Outcome.PAUSED, topic.live, Map.of(), Optional.empty())
-        : new Decision(Outcome.APPLY, topic.declared, Map.of(), Optional.empty()));
+        ? new Decision(Outcome.PAUSED, topic.live)
+        : new Decision(Outcome.APPLY, topic.declared));
   }
 
   public static Decision decide(TopicFacts topic, BrokerDefaults defaults) {
@@ -60,12 +65,7 @@ public final class RetentionRules {
     Set<Limit> held = limitsWhere(limit -> lowers(limit, wanted) && !mayLower(limit));
     Map<String, String> permitted = keepCurrent(held, wanted);
     Map<String, String> config = new TreeMap<>(permitted);
-    Set<String> suspended = topic.suspension.propertiesIn(topic.live);
-    Set<Limit> postponed = Set.of();
-    if (topic.isPaused || !topic.suspension.mayEnd()) {
-      copy(suspended, topic.live, config);
-      postponed = limitsWhere(limit -> suspended.contains(limit.property()) && lowers(limit, permitted));
-    }
+    copy(suspended, topic.live, config);
     if (topic.isPaused) {
       config = protectivePart(config);
     }
@@ -74,12 +74,8 @@ public final class RetentionRules {
       config = partThatIsSafeOnEveryBroker(config);
     }
 
-    Map<Limit, Long> kept = new EnumMap<>(Limit.class);
-    for (Limit limit : Limit.values()) {
-      if (postponed.contains(limit) || amount(limit, permitted) > amount(limit, topic.declared)) {
-        kept.put(limit, Math.max(amount(limit, permitted), defaults.largestAmount(limit, current)));
-      }
-    }
+    Map<Limit, Long> kept = amountsAboveDeclared(permitted);
+    boolean staysSuspended = kept.keySet().stream().map(Limit::property).anyMatch(suspended::contains);
     Outcome outcome = Outcome.APPLY;
     if (topic.isPaused) {
       outcome = Outcome.PAUSED;
@@ -89,10 +85,21 @@ public final class RetentionRules {
       outcome = Outcome.HOLD;
     } else if (broker.isPresent()) {
       outcome = Outcome.WAIT;
-    } else if (!postponed.isEmpty()) {
+    } else if (staysSuspended) {
       outcome = Outcome.SUSPENDED;
     }
-    return new Decision(outcome, config, kept, broker);
+    return new Decision(outcome, config, kept, broker, staysSuspended);
+  }
+
+  private Map<Limit, Long> amountsAboveDeclared(Map<String, String> permitted) {
+    Map<Limit, Long> amounts = new EnumMap<>(Limit.class);
+    for (Limit limit : Limit.values()) {
+      boolean isPostponed = suspended.contains(limit.property()) && lowers(limit, permitted);
+      if (isPostponed || amount(limit, permitted) > amount(limit, topic.declared)) {
+        amounts.put(limit, Math.max(amount(limit, permitted), defaults.largestAmount(limit, current)));
+      }
+    }
+    return amounts;
   }
 
   /** Kafka Connect and Kafka Streams create compacted topics, and need them even while empty. */

@@ -37,7 +37,8 @@ final class RetentionMessages {
     }
     return text + " To delete "
         + kept.keySet().stream().map(Limit::deletedRecords).collect(Collectors.joining(" and "))
-        + ", run this command and commit the result: mvn kafka-k3s:generate -Dkafka-k3s.deleteRecords="
+        + (decision.staysSuspended() ? ", remove restore from kafka.yaml" : "")
+ + ", run this command and commit the result: mvn kafka-k3s:generate -Dkafka-k3s.deleteRecords="
         + kept.keySet().stream()
             .map(limit -> topic + ":" + limit.token() + "=" + Limit.formatAmount(kept.get(limit)))
             .collect(Collectors.joining(","));
