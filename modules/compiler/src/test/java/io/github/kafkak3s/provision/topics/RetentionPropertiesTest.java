@@ -64,8 +64,8 @@ class RetentionPropertiesTest {
       TopicRetention declared = defaults.with(desired);
       Decision decision = RetentionRules.decide(new TopicFacts(desired, actual), brokers(defaults, defaults));
       assertEquals(live.lossesTo(declared).isEmpty(), decision.keptAmounts().isEmpty(), context);
-      assertEquals(List.of(), live.lossesTo(defaults.with(decision.configs())), context);
-      assertEquals("1000", decision.configs().get("segment.ms"), context);
+      assertEquals(List.of(), live.lossesTo(defaults.with(decision.config())), context);
+      assertEquals("1000", decision.config().get("segment.ms"), context);
     }
   }
 

@@ -75,7 +75,7 @@ public final class RetentionRules {
     }
 
     Map<Limit, Long> kept = amountsAboveDeclared(permitted);
-    boolean staysSuspended = kept.keySet().stream().map(Limit::property).anyMatch(suspended::contains);
+    boolean staysSuspended = !topic.suspension.mayEnd() && kept.keySet().stream().map(Limit::property).anyMatch(topic.suspension.propertiesIn(config)::contains);
     Outcome outcome = Outcome.APPLY;
     if (topic.isPaused) {
       outcome = Outcome.PAUSED;

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision.topics;
 
+import io.github.kafkak3s.program.admin.BrokerChannel;
 import java.util.HashMap;
 import java.util.TreeMap;
 import io.github.kafkak3s.program.admin.Log;
@@ -92,7 +93,7 @@ public final class BrokerViews implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      return Optional.of(channels.get(broker).fetchOverrides(topics));
+      return Optional.of(OverrideQuery.fetch(channels.get(broker), topics));
     } catch (IOException e) {
       failures.put(broker.id(), Log.messageWithCauses(e));
       disconnect(broker);

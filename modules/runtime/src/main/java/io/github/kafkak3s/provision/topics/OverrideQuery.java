@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision.topics;
 
+import io.github.kafkak3s.program.admin.BrokerChannel;
 import org.apache.kafka.common.protocol.Errors;
 import java.util.List;
 import java.util.HashMap;
@@ -31,38 +32,22 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.utils.LogContext;
 import java.util.function.BooleanSupplier;
 
-/**
- * A connection that reads topic configs from one particular broker. Kafka's admin client cannot do
- * that, because it sends the request to any broker. After a failure, an instance must be closed.
- */
-final class BrokerChannel implements AutoCloseable {
-  private static final String CLIENT_ID = "kafka-k3s-provision";
+/** Reads the config overrides of topics from one broker. */
+final class OverrideQuery {
   private static final short API_VERSION = 4;
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long POLL_MILLIS = 100;
 
-  private final Node broker;
-  private final Metrics metrics = new Metrics();
-  private final Selector selector;
-
-  /** Creates a channel that its first request connects. */
-  BrokerChannel(Node broker, Properties client) {
-    this.broker = broker;
-    LogContext context = new LogContext();
-    selector = new Selector(Selector.NO_IDLE_TIMEOUT_MS, metrics, Time.SYSTEM, CLIENT_ID,
-        ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, context), context);
-  }
+  private OverrideQuery() {}
 
   /**
    * Returns the overrides of the given topics, omitting topics that the broker does not know. Sends
    * a request even for an empty list, to test the connection.
    */
-  Map<String, Map<String, String>> fetchOverrides(List<String> topics) throws IOException, InterruptedException {
+  static Map<String, Map<String, String>> fetch(BrokerChannel broker, List<String> topics) throws IOException, InterruptedException {
     Map<String, Map<String, String>> overrides = new HashMap<>();
     int start = 0;
     do {
       int end = Math.min(topics.size(), start + DynamicConfigs.RESOURCES_PER_REQUEST);
-      for (DescribeConfigsResult result : describe(topics.subList(start, end))) {
+      for (DescribeConfigsResult result : describe(broker, topics.subList(start, end))) {
         Errors error = Errors.forCode(result.errorCode());
         if (error == Errors.NONE) {
           overrides.put(result.resourceName(), overridesIn(result));
@@ -81,13 +66,7 @@ final class BrokerChannel implements AutoCloseable {
         .collect(Collectors.toUnmodifiableMap(entry -> entry.name(), entry -> entry.value()));
   }
 
-  private List<DescribeConfigsResult> describe(List<String> topics) throws IOException, InterruptedException {
-    String id = broker.idString();
-    if (selector.channel(id) == null) {
-      selector.connect(id, new InetSocketAddress(broker.host(), broker.port()),
-          Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
-      pollUntil(() -> selector.isChannelReady(id) && selector.channel(id).isConnected());
-    }
+  private static List<DescribeConfigsResult> describe(BrokerChannel broker, List<String> topics) throws IOException, InterruptedException {
     DescribeConfigsRequestData data = new DescribeConfigsRequestData();
     for (String topic : topics) {
       data.resources().add(new DescribeConfigsResource()
@@ -96,33 +75,6 @@ final class BrokerChannel implements AutoCloseable {
           .setConfigurationKeys(null));
     }
     DescribeConfigsRequest request = new DescribeConfigsRequest(data, API_VERSION);
-    RequestHeader header = new RequestHeader(request.apiKey(), API_VERSION, CLIENT_ID, 0);
-    selector.send(new NetworkSend(id, request.toSend(header)));
-    pollUntil(() -> !selector.completedReceives().isEmpty());
-    ByteBuffer response = selector.completedReceives().iterator().next().payload();
-    selector.clearCompletedReceives();
-    return ((DescribeConfigsResponse) AbstractResponse.parseResponse(response, header)).data().results();
-  }
-
-  private void pollUntil(BooleanSupplier condition) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    do {
-      selector.poll(POLL_MILLIS);
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      if (!selector.disconnected().isEmpty()) {
-        throw new IOException("the connection was closed");
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw new IOException("the request timed out");
-      }
-    } while (!condition.getAsBoolean());
-  }
-
-  @Override
-  public void close() {
-    selector.close();
-    metrics.close();
+    return ((DescribeConfigsResponse) broker.send(request)).data().results();
   }
 }

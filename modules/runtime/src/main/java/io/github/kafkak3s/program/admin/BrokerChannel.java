@@ -1,0 +1,91 @@
+package io.github.kafkak3s.program.admin;
+
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.protocol.Errors;
+import java.util.List;
+import java.util.HashMap;
+import java.nio.ByteBuffer;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.requests.AbstractResponse;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
+import java.time.Duration;
+import java.io.IOException;
+import org.apache.kafka.common.config.ConfigResource;
+import java.util.Properties;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import java.util.Map;
+import java.net.InetSocketAddress;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.utils.LogContext;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A connection to one particular broker, for requests that Kafka's admin client would send to any broker. After a failure, an instance must be closed.
+ */
+public final class BrokerChannel implements AutoCloseable {
+  private static final String CLIENT_ID = "kafka-k3s-provision";
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final long POLL_MILLIS = 100;
+
+  private final Node broker;
+  private final Metrics metrics = new Metrics();
+  private final Selector selector;
+
+  /** Creates a channel that its first request connects. */
+  public BrokerChannel(Node broker, Properties client) {
+    this.broker = broker;
+    LogContext context = new LogContext();
+    selector = new Selector(Selector.NO_IDLE_TIMEOUT_MS, metrics, Time.SYSTEM, CLIENT_ID,
+        ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, context), context);
+  }
+
+  public AbstractResponse send(AbstractRequest request) throws IOException, InterruptedException {
+    String id = broker.idString();
+    if (selector.channel(id) == null) {
+      selector.connect(id, new InetSocketAddress(broker.host(), broker.port()),
+          Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
+      pollUntil(() -> selector.isChannelReady(id) && selector.channel(id).isConnected());
+    }
+    RequestHeader header = new RequestHeader(request.apiKey(), request.version(), CLIENT_ID, 0);
+    selector.send(new NetworkSend(id, request.toSend(header)));
+    pollUntil(() -> !selector.completedReceives().isEmpty());
+    ByteBuffer response = selector.completedReceives().iterator().next().payload();
+    selector.clearCompletedReceives();
+    return AbstractResponse.parseResponse(response, header);
+  }
+
+  private void pollUntil(BooleanSupplier condition) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    do {
+      selector.poll(POLL_MILLIS);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (!selector.disconnected().isEmpty()) {
+        throw new IOException("the connection was closed");
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException("the request timed out");
+      }
+    } while (!condition.getAsBoolean());
+  }
+
+  @Override
+  public void close() {
+    selector.close();
+    metrics.close();
+  }
+}
