@@ -1,13 +1,11 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.topics.TopicConfigs;
-import io.github.kafkak3s.provision.topics.BrokerViews;
-import io.github.kafkak3s.program.retention.TopicMemory;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.placement.ClusterLayout;
 import io.github.kafkak3s.program.placement.PlacementGoals;
+import io.github.kafkak3s.program.retention.TopicMemory;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.PassResult;
@@ -16,8 +14,10 @@ import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.topics.BackupGuard;
+import io.github.kafkak3s.provision.topics.BrokerViews;
 import io.github.kafkak3s.provision.topics.ClusterDefaults;
 import io.github.kafkak3s.provision.topics.TopicChanges;
+import io.github.kafkak3s.provision.topics.TopicConfigs;
 import io.github.kafkak3s.provision.topics.TopicDeletions;
 import java.util.Map;
 import java.util.Optional;
@@ -68,15 +68,15 @@ final class TopicSteps implements AutoCloseable {
 
   @Override
   public void close() {
- brokers.close();
-}
+    brokers.close();
+  }
 
   private final class Pass {
     private final Admin admin;
     private final ChangeSet changes;
     private final PassResult result;
     private final Memory memory;
- private final TopicMemory topicMemory;
+    private final TopicMemory topicMemory;
     private Optional<TopicConfigs> configs = Optional.empty();
     private Optional<Unapplied> obstacleForUsers = Optional.of(new Unapplied(
         Subject.TOPICS, Code.NOT_COMPARED, "the topics have not been compared", false));

@@ -1,11 +1,11 @@
 package io.github.kafkak3s.restarter;
 
-import java.util.Map;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 final class StuckJobs {
   /**
    * The time for a pod to be scheduled, and to get its images and volumes. It counts from the first
-   * poll without a ready pod, because a running pod is also unready while its node misses heartbeats.
+   * poll without a ready pod, because a running pod is also unready while its node misses
+   * heartbeats.
    */
   private static final Duration START_TIME = Duration.ofMinutes(2);
 

@@ -251,7 +251,10 @@ class RestarterTest {
 
     // An earlier outage of the node does not count, because the pod was ready afterwards.
     jobs.poll(ClusterObjects.NOW.minusSeconds(3_000));
-    Response current = responses.put(LIST_JOBS, new Response(200, list.formatted(template.formatted(image), "\"ready\": 1", ClusterObjects.NOW)));
+    Response current = responses.put(
+        LIST_JOBS,
+        new Response(
+            200, list.formatted(template.formatted(image), "\"ready\": 1", ClusterObjects.NOW)));
     jobs.poll(ClusterObjects.NOW.minusSeconds(2_000));
     responses.put(LIST_JOBS, current);
     jobs.poll(ClusterObjects.NOW.minusSeconds(observedSeconds));

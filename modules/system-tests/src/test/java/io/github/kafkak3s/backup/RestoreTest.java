@@ -1,8 +1,5 @@
 package io.github.kafkak3s.backup;
 
-import io.github.kafkak3s.program.memory.Fact;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.memory.Memory;
 import static io.github.kafkak3s.backup.BackupCluster.await;
 import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
 import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
@@ -13,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
+import io.github.kafkak3s.program.retention.Limit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class RestoreTest {
       "misconfigured",
       "contested",
       "emptied",
- "keyed",
+      "keyed",
       "aged",
       "purged",
       "large");
@@ -302,7 +302,10 @@ class RestoreTest {
   @Test
   void topicThatWasSavedWithoutItsDeclaredCompactionLosesNothing() throws Exception {
     cluster.deleteTopics("keyed");
-    String log = cluster.restore("restore/topic/keyed=keyed", "declared/keyed/state=present", "declared/keyed/config/cleanup.policy=compact");
+    String log = cluster.restore(
+        "restore/topic/keyed=keyed",
+        "declared/keyed/state=present",
+        "declared/keyed/config/cleanup.policy=compact");
     assertContains("instead of the declared retention", log);
     assertEquals(Limit.KEEP_EVERYTHING, cluster.topicConfig("keyed"));
     assertEquals(records(RECORDS), cluster.read("keyed", 0));

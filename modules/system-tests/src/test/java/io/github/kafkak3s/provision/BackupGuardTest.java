@@ -1,15 +1,15 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.changes.Unapplied;
-import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import io.github.kafkak3s.program.admin.DynamicConfigs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
 import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.Unapplied;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.topics.BackupGuard;
 import io.github.kafkak3s.provision.topics.BackupGuard.Reason;
 import java.io.IOException;
@@ -115,8 +115,11 @@ class BackupGuardTest {
     createHeldTopic("raised", "7");
     new DynamicConfigs(admin).set(DynamicConfigs.topicResource("raised"), RETENTION, "90");
     ledger.write(BackupLedger.holdKey("deleted"), BackupLedger.holdValue("r1", Map.of()));
-    String topic = "topic declared retention.ms=9\ntopic lowered retention.ms=5\nreplaces lowered time=7 id=1\n";
-    assertEquals(List.of(Code.RETENTION_SUSPENDED), provision("backup enabled\nrestore r2\nrestoring other\n" + topic));
+    String topic =
+        "topic declared retention.ms=9\ntopic lowered retention.ms=5\nreplaces lowered time=7 id=1\n";
+    assertEquals(
+        List.of(Code.RETENTION_SUSPENDED),
+        provision("backup enabled\nrestore r2\nrestoring other\n" + topic));
     assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("declared"));
     assertEquals(Map.of(RETENTION, "-1"), cluster.overridesOf("undeclared"));
 

@@ -1,15 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.program.admin.Log;
-import io.github.kafkak3s.program.memory.Fact;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.state.DesiredState;
-import org.apache.kafka.common.quota.ClientQuotaFilter;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import io.github.kafkak3s.program.memory.Memory;
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,16 +9,26 @@ import io.github.kafkak3s.compiler.transition.GeneratedCommit;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.state.DesiredState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,11 +197,17 @@ class RetentionGuardTest {
   @Test
   void appliesRequestOfEarlierReleaseOnlyOnce() throws Exception {
     createFilledTopic("released", FOREVER);
-    List<String> lowered = List.of("replaces released time=-1 id=3fa9c1d2e4b5", "topic released retention.ms=1000");
+    List<String> lowered =
+        List.of("replaces released time=-1 id=3fa9c1d2e4b5", "topic released retention.ms=1000");
     loseMemory();
     deploy(lowered, APPLIED);
-    assertTrue(cluster.admin().describeClientQuotas(ClientQuotaFilter.all()).entities().get()
-        .containsKey(new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "kafka-k3s-retention-3fa9c1d2e4b5"))));
+    assertTrue(cluster
+        .admin()
+        .describeClientQuotas(ClientQuotaFilter.all())
+        .entities()
+        .get()
+        .containsKey(new ClientQuotaEntity(
+            Map.of(ClientQuotaEntity.CLIENT_ID, "kafka-k3s-retention-3fa9c1d2e4b5"))));
     assertRemaining(0, "released");
     deploy(List.of("topic released retention.ms=-1"), APPLIED);
     writeOldRecords("released");
@@ -212,10 +218,12 @@ class RetentionGuardTest {
   @Test
   void deletesAbsentTopicOnlyOnce() throws Exception {
     createFilledTopic("phoenix", FOREVER);
-    GeneratedCommit absent = first("topics: {phoenix: {}}").next("topics: {phoenix: {state: absent}}");
+    GeneratedCommit absent =
+        first("topics: {phoenix: {}}").next("topics: {phoenix: {state: absent}}");
     assertTrue(deploy(absent, APPLIED).contains("delete topic phoenix"));
     createFilledTopic("phoenix", FOREVER);
-    GeneratedCommit later = absent.next("topics: {phoenix: {state: absent}, neighbour: {partitions: 1}}");
+    GeneratedCommit later =
+        absent.next("topics: {phoenix: {state: absent}, neighbour: {partitions: 1}}");
     deploy(later, HELD);
     loseMemory();
     deploy(later, HELD);
@@ -252,16 +260,20 @@ class RetentionGuardTest {
     List<String> state = List.of("topic stale", "topic clean");
     List<String> log = new ArrayList<>();
     try (Reconciler running = new Reconciler(
-        new Arguments("unused.state", directory.resolve("client.properties").toString()), new DesiredState(state), new Log(log::add))) {
+        new Arguments("unused.state", directory.resolve("client.properties").toString()),
+        new DesiredState(state),
+        new Log(log::add))) {
       assertEquals(List.of(), running.runPass().unapplied());
       otherBroker.stop().startAndAwaitClientPort();
       cluster.awaitBrokers(0, 1);
       cluster.awaitMetadataOnAllBrokers();
       assertEquals(List.of(), running.runPass().unapplied());
     }
-    assertEquals(List.of(
-        "topic stale: max.message.bytes removed (was 99), retention.ms removed (was 1000)",
-        "topic stale: reset max.message.bytes and retention.ms, which a broker had kept after the removal"), log);
+    assertEquals(
+        List.of(
+            "topic stale: max.message.bytes removed (was 99), retention.ms removed (was 1000)",
+            "topic stale: reset max.message.bytes and retention.ms, which a broker had kept after the removal"),
+        log);
     assertEquals(Provision.APPLIED_MESSAGE, deploy(state, APPLIED));
   }
 
@@ -295,7 +307,8 @@ class RetentionGuardTest {
 
   /** Runs the command that a hold has printed. */
   private static GeneratedCommit confirm(GeneratedCommit commit, String output, String spec) {
-    return commit.confirm(output.replaceFirst("(?s).*-Dkafka-k3s.deleteRecords=(\\S+).*", "$1"), spec);
+    return commit.confirm(
+        output.replaceFirst("(?s).*-Dkafka-k3s.deleteRecords=(\\S+).*", "$1"), spec);
   }
 
   private static void loseMemory() throws Exception {

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -159,7 +158,9 @@ final class Clients implements AutoCloseable {
   }
 
   String configValue(String topic, String property) throws Exception {
-    return new DynamicConfigs(admin).effectiveConfigEntry(DynamicConfigs.topicResource(topic), property).value();
+    return new DynamicConfigs(admin)
+        .effectiveConfigEntry(DynamicConfigs.topicResource(topic), property)
+        .value();
   }
 
   void setConfig(String topic, Map<String, String> overrides) throws Exception {

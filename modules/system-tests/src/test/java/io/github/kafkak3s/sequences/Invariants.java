@@ -100,7 +100,10 @@ final class Invariants {
     Set<StoredRecord> missing = served;
     served = cluster.records();
     missing.removeAll(served);
-    require(Collections.disjoint(missing, keptByHand), Kind.RECORDS_DELETED, "a deletion was repeated for " + describe(missing));
+    require(
+        Collections.disjoint(missing, keptByHand),
+        Kind.RECORDS_DELETED,
+        "a deletion was repeated for " + describe(missing));
     // A restored copy is not declared, so its retention resumes when its restore is removed.
     missing.removeIf(record -> deployed.asksToDeleteRecordsOf(record.topic())
         || !deployed.presentTopics().contains(record.topic()));
@@ -203,7 +206,10 @@ final class Invariants {
         claim + "the topics are " + topics);
     if (deployed.orders() != Retention.ABSENT) {
       String policy = clients.configValue(Declaration.ORDERS, "cleanup.policy");
-      require(policy.equals(deployed.orders() == Retention.COMPACTED ? "compact" : "delete"), Kind.FALSE_SUCCESS, claim + "cleanup.policy is " + policy);
+      require(
+          policy.equals(deployed.orders() == Retention.COMPACTED ? "compact" : "delete"),
+          Kind.FALSE_SUCCESS,
+          claim + "cleanup.policy is " + policy);
     }
     if (deployed.orders() == Retention.ONE_DAY && deployed.restore().isEmpty()) {
       long millis = Long.parseLong(clients.configValue(Declaration.ORDERS, "retention.ms"));

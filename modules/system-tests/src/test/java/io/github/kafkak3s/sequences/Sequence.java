@@ -1,10 +1,10 @@
 package io.github.kafkak3s.sequences;
 
-import io.github.kafkak3s.program.retention.Limit;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.program.retention.Limit;
 import io.github.kafkak3s.sequences.Declaration.Access;
 import io.github.kafkak3s.sequences.Declaration.Restore;
 import io.github.kafkak3s.sequences.Declaration.Retention;
@@ -152,12 +152,15 @@ final class Sequence {
   }
 
   private void changeByHand(Map<String, String> overrides) throws Exception {
-    boolean isSettled = cluster.provisioner().reportsMatch() && deployed.restore().isEmpty() && !hasUndeployedCommit;
+    boolean isSettled = cluster.provisioner().reportsMatch()
+        && deployed.restore().isEmpty()
+        && !hasUndeployedCommit;
     cluster.provisioner().delete();
     Clients clients = cluster.clients();
     clients.createTopic(ORDERS);
     clients.setConfig(ORDERS, overrides);
-    Set<Clients.StoredRecord> written = clients.writeAndConsume(Set.of(ORDERS), "event " + startedEvents.size());
+    Set<Clients.StoredRecord> written =
+        clients.writeAndConsume(Set.of(ORDERS), "event " + startedEvents.size());
     invariants.recordWrites(written);
     if (isSettled) {
       invariants.recordKeptByHand(written);

@@ -1,26 +1,25 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.program.retention.RetentionRules;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.retention.BrokerDefaults;
-import io.github.kafkak3s.program.retention.TopicFacts;
-import io.github.kafkak3s.program.retention.Decision;
-import io.github.kafkak3s.program.retention.Decision.Outcome;
-import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.transition.GeneratedCommit;
 import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.Decision;
+import io.github.kafkak3s.program.retention.Decision.Outcome;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.TopicFacts;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Ties the build's view of retention to the provisioner's decisions, on seeded random configs. */
@@ -62,7 +61,8 @@ class RetentionPropertiesTest {
       String context = defaults + " " + actual + " -> " + desired;
       TopicRetention live = defaults.with(actual);
       TopicRetention declared = defaults.with(desired);
-      Decision decision = RetentionRules.decide(new TopicFacts(desired, actual), brokers(defaults, defaults));
+      Decision decision =
+          RetentionRules.decide(new TopicFacts(desired, actual), brokers(defaults, defaults));
       assertEquals(live.lossesTo(declared).isEmpty(), decision.keptAmounts().isEmpty(), context);
       assertEquals(List.of(), live.lossesTo(defaults.with(decision.config())), context);
       assertEquals("1000", decision.config().get("segment.ms"), context);
@@ -76,7 +76,9 @@ class RetentionPropertiesTest {
       TopicRetention running = TopicRetention.KAFKA_DEFAULTS.with(randomConfig());
       Map<String, String> actual = randomConfig();
       Map<String, String> desired = randomConfig();
-      Map<String, String> applied = RetentionRules.decide(new TopicFacts(desired, actual), brokers(declared, running)).config();
+      Map<String, String> applied = RetentionRules.decide(
+              new TopicFacts(desired, actual), brokers(declared, running))
+          .config();
       for (RetentionLimit limit : RetentionLimit.values()) {
         assertTrue(
             running.with(applied).amount(limit) >= running.with(actual).amount(limit),
@@ -139,9 +141,12 @@ class RetentionPropertiesTest {
           .filter(request ->
               request.name().equals(topic.name()) && !completed.contains(request.toString()))
           .toList();
-      TopicFacts facts = new TopicFacts(topic.options(), live.options()).lastDeclared(live.options());
+      TopicFacts facts =
+          new TopicFacts(topic.options(), live.options()).lastDeclared(live.options());
       for (Limit limit : Limit.values()) {
-        open.stream().map(request -> request.options().get(limit.token())).filter(Objects::nonNull)
+        open.stream()
+            .map(request -> request.options().get(limit.token()))
+            .filter(Objects::nonNull)
             .forEach(amount -> facts.request(limit, Limit.parseAmount(amount)));
       }
       Decision decision = RetentionRules.decide(facts, brokers(defaults, defaults));

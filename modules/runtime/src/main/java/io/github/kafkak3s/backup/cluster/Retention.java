@@ -1,17 +1,17 @@
 package io.github.kafkak3s.backup.cluster;
 
-import io.github.kafkak3s.program.memory.Fact;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.retention.RetentionRules;
-import io.github.kafkak3s.program.admin.DynamicConfigs;
-import io.github.kafkak3s.program.retention.TopicFacts;
-import io.github.kafkak3s.program.retention.Suspension;
-import io.github.kafkak3s.program.retention.BrokerDefaults;
-import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.job.Settings;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.ledger.BackupLedger;
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.Suspension;
+import io.github.kafkak3s.program.retention.TopicFacts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,10 +23,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -62,14 +59,17 @@ public final class Retention {
   }
 
   /** Returns a topic's config overrides, with its own values in place of the suspended values. */
-  public static Map<String, String> withoutSuspension(BackupLedger ledger, String topic, Map<String, String> overrides) {
-    return ledger.get(BackupLedger.holdKey(topic))
+  public static Map<String, String> withoutSuspension(
+      BackupLedger ledger, String topic, Map<String, String> overrides) {
+    return ledger
+        .get(BackupLedger.holdKey(topic))
         .map(hold -> new Suspension(BackupLedger.originalsOfHold(hold), false).undo(overrides))
         .orElse(overrides);
   }
 
   /** Keeps the provisioner from applying earlier requests to keep less to the restored records. */
-  public void voidRequests(Collection<TopicToRestore> topics) throws ExecutionException, InterruptedException {
+  public void voidRequests(Collection<TopicToRestore> topics)
+      throws ExecutionException, InterruptedException {
     if (topics.isEmpty()) {
       return;
     }
@@ -81,7 +81,8 @@ public final class Retention {
   /** Returns the ledger entry that must be written before a topic is created. */
   public Map<String, String> holdEntry(TopicToRestore topic)
       throws ExecutionException, InterruptedException {
-    return Map.of(BackupLedger.holdKey(topic.name()), holdValue(topic, Limit.KEEP_EVERYTHING.keySet()));
+    return Map.of(
+        BackupLedger.holdKey(topic.name()), holdValue(topic, Limit.KEEP_EVERYTHING.keySet()));
   }
 
   private String holdValue(TopicToRestore topic, Collection<String> names)
@@ -122,8 +123,7 @@ public final class Retention {
       }
       changes.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), operations);
       holds.put(
-          BackupLedger.holdKey(topic.name()),
-          staysSuspended ? holdValue(topic, EXPIRY) : null);
+          BackupLedger.holdKey(topic.name()), staysSuspended ? holdValue(topic, EXPIRY) : null);
     }
     if (!changes.isEmpty()) {
       Requests.retry(() -> admin.incrementalAlterConfigs(changes).all().get());
@@ -151,8 +151,7 @@ public final class Retention {
     for (TopicToRestore topic : topics) {
       long millis = limit(topic, Limit.TIME);
       for (TopicPartition partition : topic.partitions()) {
-        if (millis < now
-            && topic.startOffset(partition) < topic.endOffset(partition)) {
+        if (millis < now && topic.startOffset(partition) < topic.endOffset(partition)) {
           request.put(partition, OffsetSpec.forTimestamp(now - millis));
           ends.put(partition, topic.endOffset(partition));
         }
@@ -183,13 +182,15 @@ public final class Retention {
   }
 
   /** Returns the retention settings that a topic gets instead of the declared settings. */
-  public Map<String, String> heldSettings(TopicToRestore topic) throws ExecutionException, InterruptedException {
+  public Map<String, String> heldSettings(TopicToRestore topic)
+      throws ExecutionException, InterruptedException {
     Map<String, String> held = Limit.settingsIn(configOf(topic));
     held.entrySet().removeAll(topic.config().entrySet());
     return held;
   }
 
-  private long limit(TopicToRestore topic, Limit limit) throws ExecutionException, InterruptedException {
+  private long limit(TopicToRestore topic, Limit limit)
+      throws ExecutionException, InterruptedException {
     return limit.amount(configOf(topic), defaults());
   }
 

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.backup.restore;
 
-import io.github.kafkak3s.program.admin.TopicRemover;
 import io.github.kafkak3s.backup.cluster.Groups;
 import io.github.kafkak3s.backup.cluster.History;
 import io.github.kafkak3s.backup.cluster.RestoreProgress;
@@ -20,6 +19,7 @@ import io.github.kafkak3s.backup.repository.Snapshot;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
 import io.github.kafkak3s.backup.restore.Comparison.Outcome;
 import io.github.kafkak3s.backup.restore.Comparison.Row;
+import io.github.kafkak3s.program.admin.TopicRemover;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
 import java.io.IOException;

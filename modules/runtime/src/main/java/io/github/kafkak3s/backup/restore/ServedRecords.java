@@ -111,8 +111,9 @@ final class ServedRecords {
     }
     Map<String, String> held = retention.heldSettings(topic);
     if (!held.isEmpty()) {
-      row.messages.add("It has " + held + " instead of the declared retention, which differs from the"
-          + " backup. The status goal shows how to keep or delete the additional records.");
+      row.messages.add(
+          "It has " + held + " instead of the declared retention, which differs from the"
+              + " backup. The status goal shows how to keep or delete the additional records.");
     }
   }
 }

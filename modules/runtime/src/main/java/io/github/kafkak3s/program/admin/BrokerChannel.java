@@ -1,39 +1,27 @@
 package io.github.kafkak3s.program.admin;
 
-import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.List;
-import java.util.HashMap;
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.requests.AbstractResponse;
-import io.github.kafkak3s.program.admin.DynamicConfigs;
-import java.time.Duration;
 import java.io.IOException;
-import org.apache.kafka.common.config.ConfigResource;
-import java.util.Properties;
-import org.apache.kafka.clients.admin.AdminClientConfig;
-import java.util.Map;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.ClientUtils;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
-import org.apache.kafka.common.requests.DescribeConfigsRequest;
-import org.apache.kafka.common.requests.DescribeConfigsResponse;
-import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.LogContext;
-import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.utils.Time;
 
 /**
- * A connection to one particular broker, for requests that Kafka's admin client would send to any broker. After a failure, an instance must be closed.
+ * A connection to one particular broker, for requests that Kafka's admin client would send to any
+ * broker. After a failure, an instance must be closed.
  */
 public final class BrokerChannel implements AutoCloseable {
   private static final String CLIENT_ID = "kafka-k3s-provision";
@@ -48,15 +36,23 @@ public final class BrokerChannel implements AutoCloseable {
   public BrokerChannel(Node broker, Properties client) {
     this.broker = broker;
     LogContext context = new LogContext();
-    selector = new Selector(Selector.NO_IDLE_TIMEOUT_MS, metrics, Time.SYSTEM, CLIENT_ID,
-        ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, context), context);
+    selector = new Selector(
+        Selector.NO_IDLE_TIMEOUT_MS,
+        metrics,
+        Time.SYSTEM,
+        CLIENT_ID,
+        ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, context),
+        context);
   }
 
   public AbstractResponse send(AbstractRequest request) throws IOException, InterruptedException {
     String id = broker.idString();
     if (selector.channel(id) == null) {
-      selector.connect(id, new InetSocketAddress(broker.host(), broker.port()),
-          Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
+      selector.connect(
+          id,
+          new InetSocketAddress(broker.host(), broker.port()),
+          Selectable.USE_DEFAULT_BUFFER_SIZE,
+          Selectable.USE_DEFAULT_BUFFER_SIZE);
       pollUntil(() -> selector.isChannelReady(id) && selector.channel(id).isConnected());
     }
     RequestHeader header = new RequestHeader(request.apiKey(), request.version(), CLIENT_ID, 0);

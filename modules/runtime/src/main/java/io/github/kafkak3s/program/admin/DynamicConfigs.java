@@ -1,7 +1,5 @@
 package io.github.kafkak3s.program.admin;
 
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,6 +15,8 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -95,7 +95,8 @@ public final class DynamicConfigs {
     alter(resource, Collections.singletonMap(name, null));
   }
 
-  public void deleteAll(ConfigResource resource, Collection<String> names) throws ExecutionException, InterruptedException {
+  public void deleteAll(ConfigResource resource, Collection<String> names)
+      throws ExecutionException, InterruptedException {
     Map<String, String> removals = new HashMap<>();
     names.forEach(name -> removals.put(name, null));
     alter(resource, removals);
@@ -105,9 +106,14 @@ public final class DynamicConfigs {
   public Map<String, String> fetchTopicDefaults() throws ExecutionException, InterruptedException {
     // Validating a topic returns the defaults under the names of the topic properties.
     NewTopic probe = new NewTopic("__kafka_k3s_defaults", 1, (short) 1);
-    Config config = admin.createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true)).config(probe.name()).get();
+    Config config = admin
+        .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
+        .config(probe.name())
+        .get();
     Map<String, String> defaults = new HashMap<>();
-    config.entries().stream().filter(entry -> entry.value() != null).forEach(entry -> defaults.put(entry.name(), entry.value()));
+    config.entries().stream()
+        .filter(entry -> entry.value() != null)
+        .forEach(entry -> defaults.put(entry.name(), entry.value()));
     return defaults;
   }
 

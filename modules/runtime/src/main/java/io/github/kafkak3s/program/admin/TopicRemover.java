@@ -1,16 +1,16 @@
 package io.github.kafkak3s.program.admin;
 
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicCollection;
-import java.util.Map;
-import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
 
 /**
  * Deletes a topic after removing its config overrides. Otherwise a broker that restarts before its
@@ -25,7 +25,9 @@ public final class TopicRemover {
     this.configs = new DynamicConfigs(admin);
   }
 
-  /** Deletes the topic with the given id, if it exists. If that fails, it gets its overrides back. */
+  /**
+   * Deletes the topic with the given id, if it exists. If that fails, it gets its overrides back.
+   */
   public void delete(String name, Uuid id) throws ExecutionException, InterruptedException {
     ConfigResource topic = DynamicConfigs.topicResource(name);
     Map<String, String> overrides = configs.fetchOverrides(List.of(topic)).get(topic);
@@ -37,7 +39,13 @@ public final class TopicRemover {
     }
     // This fails if the cluster forbids deletions, before the topic has lost its retention.
     deleteById(Uuid.randomUuid());
-    if (!admin.describeTopics(List.of(name)).allTopicNames().get().get(name).topicId().equals(id)) {
+    if (!admin
+        .describeTopics(List.of(name))
+        .allTopicNames()
+        .get()
+        .get(name)
+        .topicId()
+        .equals(id)) {
       return;
     }
     boolean isDeleted = false;
@@ -51,11 +59,13 @@ public final class TopicRemover {
     }
   }
 
-  private void removeIfAllowed(ConfigResource topic, Set<String> properties) throws ExecutionException, InterruptedException {
+  private void removeIfAllowed(ConfigResource topic, Set<String> properties)
+      throws ExecutionException, InterruptedException {
     try {
       configs.deleteAll(topic, properties);
     } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof InvalidConfigurationException || e.getCause() instanceof PolicyViolationException)) {
+      if (!(e.getCause() instanceof InvalidConfigurationException
+          || e.getCause() instanceof PolicyViolationException)) {
         throw e;
       }
     }

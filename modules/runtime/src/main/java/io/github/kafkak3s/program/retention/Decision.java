@@ -1,7 +1,8 @@
 package io.github.kafkak3s.program.retention;
 
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+
 /** The config overrides that a topic gets now, and the reason if they are not the declared ones. */
 public final class Decision {
   /** The reasons for a decision. */
@@ -24,18 +25,23 @@ public final class Decision {
   private final Map<String, String> config;
   private final Map<Limit, Long> keptAmounts;
   private final Optional<String> awaitedBroker;
- private final boolean staysSuspended;
+  private final boolean staysSuspended;
 
- Decision(Outcome outcome, Map<String, String> config) {
- this(outcome, config, Map.of(), Optional.empty(), false);
-}
+  Decision(Outcome outcome, Map<String, String> config) {
+    this(outcome, config, Map.of(), Optional.empty(), false);
+  }
 
-  Decision(Outcome outcome, Map<String, String> config, Map<Limit, Long> keptAmounts, Optional<String> awaitedBroker, boolean staysSuspended) {
+  Decision(
+      Outcome outcome,
+      Map<String, String> config,
+      Map<Limit, Long> keptAmounts,
+      Optional<String> awaitedBroker,
+      boolean staysSuspended) {
     this.outcome = outcome;
     this.config = config;
     this.keptAmounts = keptAmounts;
     this.awaitedBroker = awaitedBroker;
- this.staysSuspended = staysSuspended;
+    this.staysSuspended = staysSuspended;
   }
 
   public Outcome outcome() {
@@ -46,7 +52,9 @@ public final class Decision {
     return config;
   }
 
-  /** Returns the limits that stay higher than declared, with the amount that a request must name. */
+  /**
+   * Returns the limits that stay higher than declared, with the amount that a request must name.
+   */
   public Map<Limit, Long> keptAmounts() {
     return keptAmounts;
   }

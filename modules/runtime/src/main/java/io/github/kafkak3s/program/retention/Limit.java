@@ -1,13 +1,13 @@
 package io.github.kafkak3s.program.retention;
 
+import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_CONFIG;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.List;
-import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_CONFIG;
-
-import java.util.Locale;
-import java.util.Map;
 
 /**
  * The limits beyond which Kafka deletes a topic's records. A smaller amount keeps less. In the
@@ -24,9 +24,9 @@ public enum Limit {
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** The config properties on which the amounts depend, with the cleanup policy last. */
-  public static final List<String> PROPERTIES =
-      Stream.concat(Stream.of(values()).map(Limit::property), Stream.of(CLEANUP_POLICY_CONFIG))
-          .collect(Collectors.toUnmodifiableList());
+  public static final List<String> PROPERTIES = Stream.concat(
+          Stream.of(values()).map(Limit::property), Stream.of(CLEANUP_POLICY_CONFIG))
+      .collect(Collectors.toUnmodifiableList());
 
   /** The overrides with which nothing expires or is compacted. */
   public static final Map<String, String> KEEP_EVERYTHING =
@@ -61,9 +61,7 @@ public enum Limit {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the amount that a topic keeps; {@link #UNLIMITED} if this limit deletes nothing.
-   */
+  /** Returns the amount that a topic keeps; {@link #UNLIMITED} if this limit deletes nothing. */
   public long amount(Map<String, String> overrides, Map<String, String> defaults) {
     String value =
         overrides.getOrDefault(property, defaults.getOrDefault(property, "")).strip();
@@ -75,7 +73,8 @@ public enum Limit {
 
   /** Returns whether a topic's cleanup policy uses this limit. */
   public boolean isEnforced(Map<String, String> overrides, Map<String, String> defaults) {
-    return overrides.getOrDefault(CLEANUP_POLICY_CONFIG, defaults.get(CLEANUP_POLICY_CONFIG))
+    return overrides
+        .getOrDefault(CLEANUP_POLICY_CONFIG, defaults.get(CLEANUP_POLICY_CONFIG))
         .contains(isCompaction() ? "compact" : "delete");
   }
 

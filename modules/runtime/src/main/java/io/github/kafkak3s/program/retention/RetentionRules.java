@@ -1,29 +1,35 @@
 package io.github.kafkak3s.program.retention;
 
-import io.github.kafkak3s.program.retention.Decision.Outcome;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.EnumMap;
-import java.util.TreeMap;
-import java.util.Optional;
 import static org.apache.kafka.common.config.TopicConfig.CLEANUP_POLICY_CONFIG;
-import java.util.EnumSet;
-import java.util.Set;
+
+import io.github.kafkak3s.program.retention.Decision.Outcome;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
  * Decides the retention of a topic, for the provisioner and for a restore. The decision is a pure
  * function.
  *
- * <p>Each {@link Limit} gets the larger of its declared and its live amount, unless a request allows
- * the smaller one. This also decides the cleanup policy: {@code delete} keeps every value of a key,
- * and {@code compact} keeps records of any age, so the larger amounts of both delete nothing.
+ * <p>Each {@link Limit} gets the larger of its declared and its live amount, unless a request
+ * allows the smaller one. This also decides the cleanup policy: {@code delete} keeps every value of
+ * a key, and {@code compact} keeps records of any age, so the larger amounts of both delete
+ * nothing.
  */
 public final class RetentionRules {
   /** A topic that stays tiered keeps its local limits, or it would fill the disks. */
   private static final List<String> TIERED_PROPERTIES = List.of(
-      Limit.REMOTE.property(), "local.retention.ms", "local.retention.bytes", "remote.log.copy.disable");
+      Limit.REMOTE.property(),
+      "local.retention.ms",
+      "local.retention.bytes",
+      "remote.log.copy.disable");
 
   private final TopicFacts topic;
   private final BrokerDefaults defaults;
@@ -38,18 +44,21 @@ public final class RetentionRules {
     this.topic = topic;
     this.defaults = defaults;
     this.current = topic.suspension.undo(topic.live);
- boolean resumes = topic.suspension.mayEnd() && !topic.isPaused;
- this.suspended = resumes ? Set.of() : topic.suspension.propertiesIn(topic.live);
+    boolean resumes = topic.suspension.mayEnd() && !topic.isPaused;
+    this.suspended = resumes ? Set.of() : topic.suspension.propertiesIn(topic.live);
   }
 
-  /** Returns the decision if it does not depend on the brokers' defaults, because nothing differs. */
+  /**
+   * Returns the decision if it does not depend on the brokers' defaults, because nothing differs.
+   */
   public static Optional<Decision> decideIfUnchanged(TopicFacts topic) {
     if (!Limit.settingsIn(topic.declared).equals(Limit.settingsIn(topic.live))) {
       return Optional.empty();
     }
-    return Optional.of(topic.isPaused
-        ? new Decision(Outcome.PAUSED, topic.live)
-        : new Decision(Outcome.APPLY, topic.declared));
+    return Optional.of(
+        topic.isPaused
+            ? new Decision(Outcome.PAUSED, topic.live)
+            : new Decision(Outcome.APPLY, topic.declared));
   }
 
   public static Decision decide(TopicFacts topic, BrokerDefaults defaults) {
@@ -75,7 +84,10 @@ public final class RetentionRules {
     }
 
     Map<Limit, Long> kept = amountsAboveDeclared(permitted);
-    boolean staysSuspended = !topic.suspension.mayEnd() && kept.keySet().stream().map(Limit::property).anyMatch(topic.suspension.propertiesIn(config)::contains);
+    boolean staysSuspended = !topic.suspension.mayEnd()
+        && kept.keySet().stream()
+            .map(Limit::property)
+            .anyMatch(topic.suspension.propertiesIn(config)::contains);
     Outcome outcome = Outcome.APPLY;
     if (topic.isPaused) {
       outcome = Outcome.PAUSED;
@@ -96,7 +108,8 @@ public final class RetentionRules {
     for (Limit limit : Limit.values()) {
       boolean isPostponed = suspended.contains(limit.property()) && lowers(limit, permitted);
       if (isPostponed || amount(limit, permitted) > amount(limit, topic.declared)) {
-        amounts.put(limit, Math.max(amount(limit, permitted), defaults.largestAmount(limit, current)));
+        amounts.put(
+            limit, Math.max(amount(limit, permitted), defaults.largestAmount(limit, current)));
       }
     }
     return amounts;
@@ -123,6 +136,9 @@ public final class RetentionRules {
   }
 
   private boolean mayLower(Limit limit) {
+    if (limit.isCompaction() && !isEnforced(limit, topic.declared)) {
+      return false; // A request from a skipped commit does not cover an application's compaction.
+    }
     return isRequested(limit) || (topic.isEmpty && !topic.isPaused);
   }
 
@@ -159,8 +175,8 @@ public final class RetentionRules {
   }
 
   /**
-   * Returns the overrides for a paused provisioner. A manual change, such as a lower retention for a
-   * full disk, stays until a commit changes the topic's retention.
+   * Returns the overrides for a paused provisioner. A manual change, such as a lower retention for
+   * a full disk, stays until a commit changes the topic's retention.
    */
   private Map<String, String> protectivePart(Map<String, String> permitted) {
     Map<String, String> config = new TreeMap<>(topic.live);
@@ -179,7 +195,8 @@ public final class RetentionRules {
         .findFirst();
   }
 
-  private boolean keepsTooLittle(Map<String, String> config, Map<String, String> goal, Map<String, String> inherited) {
+  private boolean keepsTooLittle(
+      Map<String, String> config, Map<String, String> goal, Map<String, String> inherited) {
     return Stream.of(Limit.values())
         .anyMatch(limit -> limit.amount(config, inherited)
             < Math.min(limit.amount(topic.live, inherited), amount(limit, goal)));
@@ -212,7 +229,8 @@ public final class RetentionRules {
     return limits;
   }
 
-  private static void copy(Collection<String> names, Map<String, String> source, Map<String, String> target) {
+  private static void copy(
+      Collection<String> names, Map<String, String> source, Map<String, String> target) {
     names.forEach(name -> target.compute(name, (key, old) -> source.get(key)));
   }
 }

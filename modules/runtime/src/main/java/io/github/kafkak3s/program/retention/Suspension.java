@@ -1,10 +1,11 @@
 package io.github.kafkak3s.program.retention;
 
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.Objects;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** The retention settings of a topic that a restore has turned off. */
 public final class Suspension {
   /** The suspension of a topic that no restore has changed. */

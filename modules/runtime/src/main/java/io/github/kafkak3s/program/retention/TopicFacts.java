@@ -2,6 +2,7 @@ package io.github.kafkak3s.program.retention;
 
 import java.util.EnumMap;
 import java.util.Map;
+
 /** The declared, live and remembered state of one topic, as input for {@link RetentionRules}. */
 public final class TopicFacts {
   final Map<String, String> declared;

@@ -1,18 +1,19 @@
 package io.github.kafkak3s.program.retention;
 
 import io.github.kafkak3s.program.memory.Fact;
-import java.util.stream.Stream;
-import java.util.List;
-import io.github.kafkak3s.program.state.DesiredState;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import io.github.kafkak3s.program.state.DesiredState.Item;
-import java.util.Set;
 import io.github.kafkak3s.program.memory.Memory;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.program.state.DesiredState.Item;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
- * The entries of the {@link Memory} that make each deletion happen only once. An instance serves one
- * pass, and sends no requests.
+ * The entries of the {@link Memory} that make each deletion happen only once. An instance serves
+ * one pass, and sends no requests.
  *
  * <p>Bundles carry their {@code replaces} and {@code absent} lines forward, because commits can be
  * skipped. A line is marked {@code guarded} if the cluster must already have had a memory when the
@@ -48,7 +49,9 @@ public final class TopicMemory {
 
     if (memory.get(Fact.KNOWN, TOPICS).isEmpty()) {
       lines.stream().filter(TopicMemory::isGuarded).forEach(this::spend);
-      topicsByAbsence.get(true).stream().filter(TopicMemory::isGuarded).forEach(topic -> recordGone(topic.name()));
+      topicsByAbsence.get(true).stream()
+          .filter(TopicMemory::isGuarded)
+          .forEach(topic -> recordGone(topic.name()));
     }
     for (String topic : memory.subjects(Fact.RESTORED_TOPIC)) {
       requestsOf(topic).forEach(this::spend);
@@ -64,7 +67,8 @@ public final class TopicMemory {
   /** Returns the facts about a topic, with its open requests and its last declaration. */
   public TopicFacts factsOf(String topic, Map<String, String> declared, Map<String, String> live) {
     TopicFacts facts = new TopicFacts(declared, live);
-    memory.get(Fact.DECLARED_RETENTION, topic)
+    memory
+        .get(Fact.DECLARED_RETENTION, topic)
         .ifPresent(text -> facts.lastDeclared(DesiredState.parseSettings(text.split(" ", -1), 0)));
     for (Item request : requestsOf(topic)) {
       if (memory.get(Fact.RETENTION_RECEIPT, idOf(request)).isEmpty()) {
@@ -80,7 +84,9 @@ public final class TopicMemory {
       recordDeclaration(topic, declared);
     }
     for (Item request : requestsOf(topic)) {
-      if (decision.isFinal() && Collections.disjoint(amountsOf(request).keySet(), decision.keptAmounts().keySet())) {
+      if (decision.isFinal()
+          && Collections.disjoint(
+              amountsOf(request).keySet(), decision.keptAmounts().keySet())) {
         spend(request);
       }
     }
@@ -127,7 +133,8 @@ public final class TopicMemory {
     Map<String, String> options = request.options();
     return Stream.of(Limit.values())
         .filter(limit -> options.containsKey(limit.token()))
-        .collect(Collectors.toMap(limit -> limit, limit -> Limit.parseAmount(options.get(limit.token()))));
+        .collect(Collectors.toMap(
+            limit -> limit, limit -> Limit.parseAmount(options.get(limit.token()))));
   }
 
   private static String idOf(Item request) {

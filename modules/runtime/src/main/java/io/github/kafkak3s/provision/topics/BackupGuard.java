@@ -1,12 +1,9 @@
 package io.github.kafkak3s.provision.topics;
 
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import io.github.kafkak3s.program.retention.Suspension;
-import org.apache.kafka.clients.admin.NewTopic;
-import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
+import io.github.kafkak3s.program.retention.Suspension;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
@@ -20,6 +17,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaException;
 
@@ -224,7 +223,10 @@ public final class BackupGuard {
   }
 
   private boolean mayResume(String topic) {
-    return restores.isEmpty() && !isLedgerOffline && !isUnfinished(topic) && pendingRecovery().isEmpty();
+    return restores.isEmpty()
+        && !isLedgerOffline
+        && !isUnfinished(topic)
+        && pendingRecovery().isEmpty();
   }
 
   /** Returns the topics, declared or not, whose retention is suspended by a removed restore. */
@@ -235,16 +237,19 @@ public final class BackupGuard {
   }
 
   /** Records that the retention of the given topics has resumed. */
-  void endSuspensions(List<String> resumed, Log log) throws ExecutionException, InterruptedException {
+  void endSuspensions(List<String> resumed, Log log)
+      throws ExecutionException, InterruptedException {
     Map<String, String> updates = new HashMap<>();
     resumed.forEach(topic -> updates.put(BackupLedger.holdKey(topic), null));
     ledger.write(updates);
-    resumed.forEach(topic -> log.printLine("topic " + topic + ": resume retention after the restore"));
+    resumed.forEach(
+        topic -> log.printLine("topic " + topic + ": resume retention after the restore"));
   }
 
   /**
    * Forgets restored topics that were deleted. Also forgets the backups of topics that are declared
-   * absent, so that they can be declared again, and keeps the backups of vanished topics from expiring.
+   * absent, so that they can be declared again, and keeps the backups of vanished topics from
+   * expiring.
    */
   public void updateLedger(Admin admin) throws ExecutionException, InterruptedException {
     if (isLedgerOffline) {
@@ -252,7 +257,8 @@ public final class BackupGuard {
     }
     Map<String, String> updates = new HashMap<>();
     for (String topic : ledger.entriesBelow(BackupLedger.holdKey("")).keySet()) {
-      if (pendingRestoreOf(topic).isEmpty() && isGone(topic)
+      if (pendingRestoreOf(topic).isEmpty()
+          && isGone(topic)
           && (topics.containsKey(topic) || isMissingOnController(admin, topic))) {
         updates.put(BackupLedger.holdKey(topic), null);
         updates.put(RestoredTopic.key(topic), null);
@@ -274,9 +280,15 @@ public final class BackupGuard {
   }
 
   /** A lagging broker does not list a topic that a restore has just created. */
-  private static boolean isMissingOnController(Admin admin, String topic) throws InterruptedException {
+  private static boolean isMissingOnController(Admin admin, String topic)
+      throws InterruptedException {
     try {
-      admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)), new CreateTopicsOptions().validateOnly(true)).all().get();
+      admin
+          .createTopics(
+              List.of(new NewTopic(topic, 1, (short) 1)),
+              new CreateTopicsOptions().validateOnly(true))
+          .all()
+          .get();
       return true;
     } catch (ExecutionException e) {
       return false; // The topic exists, or the next pass checks again.

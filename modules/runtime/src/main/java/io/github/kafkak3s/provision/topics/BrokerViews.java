@@ -1,31 +1,31 @@
 package io.github.kafkak3s.provision.topics;
 
 import io.github.kafkak3s.program.admin.BrokerChannel;
-import java.util.HashMap;
-import java.util.TreeMap;
 import io.github.kafkak3s.program.admin.Log;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Properties;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.Collections;
 import java.io.IOException;
-import org.apache.kafka.common.Node;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Node;
 
 /**
  * Reads the config overrides of topics as each running broker sees them. A broker that restarts can
  * apply the overrides of a deleted topic to a new topic with the same name.
  *
  * <p>To keep an idle pass cheap, only one broker describes all topics, and the brokers take turns.
- * Another broker describes the topics that have changed since all brokers last agreed, or all topics
- * if its connection is new, as it is after a restart.
+ * Another broker describes the topics that have changed since all brokers last agreed, or all
+ * topics if its connection is new, as it is after a restart.
  */
 public final class BrokerViews implements AutoCloseable {
   private final Properties client;
@@ -39,9 +39,12 @@ public final class BrokerViews implements AutoCloseable {
   }
 
   /** Returns the distinct views of each topic that at least one broker has described. */
-  Map<String, Set<Map<String, String>>> read(Collection<Node> running, List<String> topics) throws InterruptedException {
+  Map<String, Set<Map<String, String>>> read(Collection<Node> running, List<String> topics)
+      throws InterruptedException {
     failures.clear();
-    List.copyOf(channels.keySet()).stream().filter(broker -> !running.contains(broker)).forEach(this::disconnect);
+    List.copyOf(channels.keySet()).stream()
+        .filter(broker -> !running.contains(broker))
+        .forEach(this::disconnect);
     List<Node> brokers = new ArrayList<>(running);
     brokers.sort(Comparator.comparingInt(Node::id));
     Collections.rotate(brokers, turn++);
@@ -78,7 +81,8 @@ public final class BrokerViews implements AutoCloseable {
     return failures;
   }
 
-  private Map<String, Map<String, String>> fetch(Node broker, List<String> changed, List<String> all) throws InterruptedException {
+  private Map<String, Map<String, String>> fetch(
+      Node broker, List<String> changed, List<String> all) throws InterruptedException {
     Optional<Map<String, Map<String, String>>> answer = fetchIfConnected(broker, changed);
     if (answer.isPresent()) {
       return answer.get();
@@ -88,7 +92,8 @@ public final class BrokerViews implements AutoCloseable {
     return fetchIfConnected(broker, all).orElse(Map.of());
   }
 
-  private Optional<Map<String, Map<String, String>>> fetchIfConnected(Node broker, List<String> topics) throws InterruptedException {
+  private Optional<Map<String, Map<String, String>>> fetchIfConnected(
+      Node broker, List<String> topics) throws InterruptedException {
     if (!channels.containsKey(broker)) {
       return Optional.empty();
     }
@@ -101,8 +106,10 @@ public final class BrokerViews implements AutoCloseable {
     }
   }
 
-  private static void add(Map<String, Map<String, String>> answer, Map<String, Set<Map<String, String>>> views) {
-    answer.forEach((topic, view) -> views.computeIfAbsent(topic, name -> new LinkedHashSet<>()).add(view));
+  private static void add(
+      Map<String, Map<String, String>> answer, Map<String, Set<Map<String, String>>> views) {
+    answer.forEach((topic, view) ->
+        views.computeIfAbsent(topic, name -> new LinkedHashSet<>()).add(view));
   }
 
   private void disconnect(Node broker) {

@@ -1,20 +1,19 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
 import io.github.kafkak3s.program.placement.EligibleLeaders;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -53,7 +52,9 @@ final class ConfigChanges {
       Map<String, String> actual)
       throws ExecutionException, InterruptedException {
     List<AlterConfigOp> operations = differingProperties(desired, actual)
-        .map(name -> new AlterConfigOp(new ConfigEntry(name, desired.get(name)), desired.containsKey(name) ? OpType.SET : OpType.DELETE))
+        .map(name -> new AlterConfigOp(
+            new ConfigEntry(name, desired.get(name)),
+            desired.containsKey(name) ? OpType.SET : OpType.DELETE))
         .collect(Collectors.toList());
     String description = describe(owner, desired, actual);
     Optional<String> reasonToWait = Objects.equals(
@@ -78,12 +79,14 @@ final class ConfigChanges {
   /** Returns the log line for a change. */
   static String describe(String owner, Map<String, String> desired, Map<String, String> actual) {
     return differingProperties(desired, actual)
-        .map(name -> name + (desired.containsKey(name) ? "=" + desired.get(name) : " removed")
+        .map(name -> name
+            + (desired.containsKey(name) ? "=" + desired.get(name) : " removed")
             + (actual.containsKey(name) ? " (was " + actual.get(name) + ")" : ""))
         .collect(Collectors.joining(", ", owner + ": ", ""));
   }
 
-  static Stream<String> differingProperties(Map<String, String> desired, Map<String, String> actual) {
+  static Stream<String> differingProperties(
+      Map<String, String> desired, Map<String, String> actual) {
     return Stream.concat(desired.keySet().stream(), actual.keySet().stream())
         .distinct()
         .filter(name -> !Objects.equals(desired.get(name), actual.get(name)));

@@ -1,21 +1,22 @@
 package io.github.kafkak3s.provision.topics;
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
-import org.apache.kafka.clients.admin.Admin;
-import io.github.kafkak3s.program.retention.BrokerDefaults;
-import org.apache.kafka.common.config.ConfigResource;
-import java.util.HashMap;
-import java.util.TreeMap;
-import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.program.admin.Log;
-import java.util.Set;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.List;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
+
 /**
  * Verifies that every running broker has the topic configs that a pass has written, and repairs the
  * overrides that a broker has kept from a deleted topic. An instance serves one pass.
@@ -38,11 +39,13 @@ final class ConfigReadBack {
   /** Adds a change that the controller has accepted. */
   void expect(String topic, Map<String, String> before, Map<String, String> after) {
     ConfigChanges.differingProperties(after, before)
-        .forEach(name -> outdated.computeIfAbsent(topic, key -> new TreeMap<>()).put(name, before.get(name)));
+        .forEach(name ->
+            outdated.computeIfAbsent(topic, key -> new TreeMap<>()).put(name, before.get(name)));
     written.put(topic, after);
   }
 
-  void verify(Admin admin, DesiredState state, ChangeSet changes, Log log) throws ExecutionException, InterruptedException {
+  void verify(Admin admin, DesiredState state, ChangeSet changes, Log log)
+      throws ExecutionException, InterruptedException {
     awaitBrokers();
     if (outdated.isEmpty()) {
       return;
@@ -64,16 +67,20 @@ final class ConfigReadBack {
       }
     }
     awaitBrokers();
-    outdated.forEach((topic, values) -> changes.report(Subject.topic(topic), Code.RETRYING,
-        "topic " + topic + ": a broker still has the old " + String.join(" and ", values.keySet())));
+    outdated.forEach((topic, values) -> changes.report(
+        Subject.topic(topic),
+        Code.RETRYING,
+        "topic " + topic + ": a broker still has the old "
+            + String.join(" and ", values.keySet())));
   }
 
   private void awaitBrokers() throws InterruptedException {
     for (int read = 0; read < MAX_READS && !outdated.isEmpty(); read++) {
       Thread.sleep(read == 0 ? 0 : PAUSE_MILLIS);
       Map<String, Set<Map<String, String>>> views = brokers.reread(List.copyOf(outdated.keySet()));
-      outdated.forEach((topic, values) -> values.entrySet().removeIf(old ->
-          views.getOrDefault(topic, Set.of()).stream()
+      outdated.forEach((topic, values) -> values
+          .entrySet()
+          .removeIf(old -> views.getOrDefault(topic, Set.of()).stream()
               .noneMatch(view -> Objects.equals(view.get(old.getKey()), old.getValue()))));
       outdated.values().removeIf(Map::isEmpty);
     }

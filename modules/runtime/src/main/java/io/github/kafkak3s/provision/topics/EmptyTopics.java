@@ -1,15 +1,15 @@
 package io.github.kafkak3s.provision.topics;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import io.github.kafkak3s.program.placement.Partition;
-import org.apache.kafka.common.TopicPartition;
-import java.util.concurrent.ExecutionException;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.OffsetSpec;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 
 /** Finds out whether a topic has no records. An instance serves one pass. */
 final class EmptyTopics {
@@ -40,10 +40,13 @@ final class EmptyTopics {
     }
   }
 
-  private Map<TopicPartition, ListOffsetsResultInfo> fetch(List<Partition> partitions, OffsetSpec spec)
-      throws ExecutionException, InterruptedException {
-    return admin.listOffsets(
-        partitions.stream().collect(Collectors.toMap(Partition::id, partition -> spec)),
-        new ListOffsetsOptions().timeoutMs(TIMEOUT_MILLIS)).all().get();
+  private Map<TopicPartition, ListOffsetsResultInfo> fetch(
+      List<Partition> partitions, OffsetSpec spec) throws ExecutionException, InterruptedException {
+    return admin
+        .listOffsets(
+            partitions.stream().collect(Collectors.toMap(Partition::id, partition -> spec)),
+            new ListOffsetsOptions().timeoutMs(TIMEOUT_MILLIS))
+        .all()
+        .get();
   }
 }

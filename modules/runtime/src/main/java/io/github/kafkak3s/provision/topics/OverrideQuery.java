@@ -1,36 +1,20 @@
 package io.github.kafkak3s.provision.topics;
 
 import io.github.kafkak3s.program.admin.BrokerChannel;
-import org.apache.kafka.common.protocol.Errors;
-import java.util.List;
-import java.util.HashMap;
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.requests.AbstractResponse;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
-import java.time.Duration;
 import java.io.IOException;
-import org.apache.kafka.common.config.ConfigResource;
-import java.util.Properties;
-import org.apache.kafka.clients.admin.AdminClientConfig;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.net.InetSocketAddress;
-import org.apache.kafka.clients.ClientUtils;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.network.NetworkSend;
-import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
-import org.apache.kafka.common.utils.LogContext;
-import java.util.function.BooleanSupplier;
 
 /** Reads the config overrides of topics from one broker. */
 final class OverrideQuery {
@@ -42,7 +26,8 @@ final class OverrideQuery {
    * Returns the overrides of the given topics, omitting topics that the broker does not know. Sends
    * a request even for an empty list, to test the connection.
    */
-  static Map<String, Map<String, String>> fetch(BrokerChannel broker, List<String> topics) throws IOException, InterruptedException {
+  static Map<String, Map<String, String>> fetch(BrokerChannel broker, List<String> topics)
+      throws IOException, InterruptedException {
     Map<String, Map<String, String>> overrides = new HashMap<>();
     int start = 0;
     do {
@@ -62,17 +47,20 @@ final class OverrideQuery {
 
   private static Map<String, String> overridesIn(DescribeConfigsResult result) {
     return result.configs().stream()
-        .filter(entry -> entry.configSource() == ConfigSource.TOPIC_CONFIG.id() && entry.value() != null)
+        .filter(entry ->
+            entry.configSource() == ConfigSource.TOPIC_CONFIG.id() && entry.value() != null)
         .collect(Collectors.toUnmodifiableMap(entry -> entry.name(), entry -> entry.value()));
   }
 
-  private static List<DescribeConfigsResult> describe(BrokerChannel broker, List<String> topics) throws IOException, InterruptedException {
+  private static List<DescribeConfigsResult> describe(BrokerChannel broker, List<String> topics)
+      throws IOException, InterruptedException {
     DescribeConfigsRequestData data = new DescribeConfigsRequestData();
     for (String topic : topics) {
-      data.resources().add(new DescribeConfigsResource()
-          .setResourceType(ConfigResource.Type.TOPIC.id())
-          .setResourceName(topic)
-          .setConfigurationKeys(null));
+      data.resources()
+          .add(new DescribeConfigsResource()
+              .setResourceType(ConfigResource.Type.TOPIC.id())
+              .setResourceName(topic)
+              .setConfigurationKeys(null));
     }
     DescribeConfigsRequest request = new DescribeConfigsRequest(data, API_VERSION);
     return ((DescribeConfigsResponse) broker.send(request)).data().results();

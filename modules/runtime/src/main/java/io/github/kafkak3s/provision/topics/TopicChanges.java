@@ -2,7 +2,6 @@ package io.github.kafkak3s.provision.topics;
 
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
-import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.placement.ClusterLayout;
 import io.github.kafkak3s.program.placement.MinIsrCaps;
 import io.github.kafkak3s.program.placement.Partition;
@@ -25,7 +24,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Compares the declared topics with the cluster. If a topic declares no partition count or
@@ -140,7 +138,8 @@ public final class TopicChanges {
     }
   }
 
-  private void excludeReplicationSettings(String name, Map<String, String> desired, Map<String, String> actual) {
+  private void excludeReplicationSettings(
+      String name, Map<String, String> desired, Map<String, String> actual) {
     defaults.capMinIsr(name, desired);
     if (MinIsrCaps.isCapped(actual) || mover.hasCapped(name)) {
       // Leave min.insync.replicas alone while the mover has lowered it, because raising it would

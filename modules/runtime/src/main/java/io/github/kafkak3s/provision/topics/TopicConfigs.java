@@ -1,32 +1,33 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
-import java.util.ArrayList;
-import io.github.kafkak3s.program.retention.Decision.Outcome;
-import java.util.Comparator;
-import io.github.kafkak3s.program.retention.Decision;
-import java.util.concurrent.ExecutionException;
-import java.util.List;
-import io.github.kafkak3s.provision.changes.ChangeSet;
-import io.github.kafkak3s.program.state.DesiredState;
-import java.util.TreeMap;
-import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import io.github.kafkak3s.program.admin.Log;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import io.github.kafkak3s.program.retention.RetentionRules;
-import java.util.Collections;
-import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
-import org.apache.kafka.clients.admin.Admin;
-import io.github.kafkak3s.program.retention.TopicFacts;
-import java.util.Set;
-import io.github.kafkak3s.program.retention.TopicMemory;
+import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.Decision;
+import io.github.kafkak3s.program.retention.Decision.Outcome;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.TopicFacts;
+import io.github.kafkak3s.program.retention.TopicMemory;
+import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
+import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+
 /**
- * Compares the config overrides of existing topics, and carries out the decisions of {@link
- * RetentionRules}. An instance serves one pass.
+ * Compares the config overrides of existing topics, and carries out the decisions of
+ * {@link RetentionRules}. An instance serves one pass.
  */
 public final class TopicConfigs {
   /** Removes the overrides that the provisioner must leave alone for now from both maps. */
@@ -52,10 +53,10 @@ public final class TopicConfigs {
   }
 
   /** If brokers disagree, the view with the most to lose counts, and then a view that differs. */
-  private static final Comparator<Comparison> PRIORITY =
-      Comparator.<Comparison>comparingInt(each -> each.decision.keptAmounts().size())
-          .thenComparing(Comparison::needsWrite)
-          .thenComparing(each -> !each.declared.equals(each.live));
+  private static final Comparator<Comparison> PRIORITY = Comparator.<Comparison>comparingInt(
+          each -> each.decision.keptAmounts().size())
+      .thenComparing(Comparison::needsWrite)
+      .thenComparing(each -> !each.declared.equals(each.live));
 
   private final Admin admin;
   private final DesiredState state;
@@ -69,7 +70,13 @@ public final class TopicConfigs {
   /** Null until a topic's retention differs, which is rare. */
   private BrokerDefaults defaults;
 
-  public TopicConfigs(Admin admin, DesiredState state, ChangeSet changes, BrokerViews brokers, TopicMemory memory, BackupGuard guard) {
+  public TopicConfigs(
+      Admin admin,
+      DesiredState state,
+      ChangeSet changes,
+      BrokerViews brokers,
+      TopicMemory memory,
+      BackupGuard guard) {
     this.admin = admin;
     this.state = state;
     this.changes = changes;
@@ -83,15 +90,23 @@ public final class TopicConfigs {
     memory.recordMissing(topic, declared);
   }
 
-  /** Compares the given topics, and the undeclared topics whose retention resumes after a restore. */
-  void compare(Map<String, Map<String, String>> declaredConfigs, Exclusions exclusions, EmptyTopics emptyTopics)
+  /**
+   * Compares the given topics, and the undeclared topics whose retention resumes after a restore.
+   */
+  void compare(
+      Map<String, Map<String, String>> declaredConfigs,
+      Exclusions exclusions,
+      EmptyTopics emptyTopics)
       throws ExecutionException, InterruptedException {
     List<String> topics = new ArrayList<>(declaredConfigs.keySet());
-    guard.topicsToResume().stream().filter(topic -> !state.hasItem("topic", topic)).forEach(topics::add);
+    guard.topicsToResume().stream()
+        .filter(topic -> !state.hasItem("topic", topic))
+        .forEach(topics::add);
     if (topics.isEmpty()) {
       return;
     }
-    Map<String, Set<Map<String, String>>> views = brokers.read(admin.describeCluster().nodes().get(), topics);
+    Map<String, Set<Map<String, String>>> views =
+        brokers.read(admin.describeCluster().nodes().get(), topics);
     for (String topic : topics) {
       List<Comparison> candidates = new ArrayList<>();
       for (Map<String, String> view : views.getOrDefault(topic, Set.of())) {
@@ -103,18 +118,23 @@ public final class TopicConfigs {
         } else {
           declared = guard.suspensionOf(topic).undo(live);
         }
-        TopicFacts facts = memory.factsOf(topic, declared, live).suspension(guard.suspensionOf(topic)).paused(isPaused);
+        TopicFacts facts = memory
+            .factsOf(topic, declared, live)
+            .suspension(guard.suspensionOf(topic))
+            .paused(isPaused);
         candidates.add(new Comparison(declared, live, decide(topic, facts, emptyTopics)));
       }
       if (!candidates.isEmpty()) {
         addChange(topic, Collections.max(candidates, PRIORITY));
       } else if (brokers.failures().isEmpty()) {
-        changes.report(Subject.topic(topic), Code.NOT_COMPARED, "no broker has described topic " + topic);
+        changes.report(
+            Subject.topic(topic), Code.NOT_COMPARED, "no broker has described topic " + topic);
       }
     }
   }
 
-  private Decision decide(String topic, TopicFacts facts, EmptyTopics emptyTopics) throws ExecutionException, InterruptedException {
+  private Decision decide(String topic, TopicFacts facts, EmptyTopics emptyTopics)
+      throws ExecutionException, InterruptedException {
     Optional<Decision> unchanged = RetentionRules.decideIfUnchanged(facts);
     if (unchanged.isPresent()) {
       return unchanged.get();
@@ -129,21 +149,37 @@ public final class TopicConfigs {
     return decision;
   }
 
-  private void addChange(String topic, Comparison comparison) throws ExecutionException, InterruptedException {
+  private void addChange(String topic, Comparison comparison)
+      throws ExecutionException, InterruptedException {
     Decision decision = comparison.decision;
     Subject subject = Subject.topic(topic);
     Outcome outcome = decision.outcome();
     if (outcome == Outcome.HOLD || outcome == Outcome.KEEP_COMPACTION) {
-      changes.report(subject, Code.KEEPS_LESS, RetentionMessages.held(topic, comparison.declared, decision, defaults));
+      changes.report(
+          subject,
+          Code.KEEPS_LESS,
+          RetentionMessages.held(topic, comparison.declared, decision, defaults));
     } else if (outcome == Outcome.WAIT) {
-      changes.report(subject, Code.AWAITING_BROKER_DEFAULTS, RetentionMessages.waiting(topic, comparison.declared, decision, defaults));
+      changes.report(
+          subject,
+          Code.AWAITING_BROKER_DEFAULTS,
+          RetentionMessages.waiting(topic, comparison.declared, decision, defaults));
     } else if (outcome == Outcome.SUSPENDED) {
       changes.report(subject, Code.RETENTION_SUSPENDED, RetentionMessages.suspended(topic));
-    } else if (outcome == Outcome.PAUSED && !comparison.declared.equals(decision.config()) && !comparison.declared.equals(guard.suspensionOf(topic).undo(decision.config()))) {
-      changes.report(subject, Code.PAUSED, ConfigChanges.describe("topic " + topic, comparison.declared, decision.config()));
+    } else if (outcome == Outcome.PAUSED
+        && !comparison.declared.equals(decision.config())
+        && !comparison.declared.equals(guard.suspensionOf(topic).undo(decision.config()))) {
+      changes.report(
+          subject,
+          Code.PAUSED,
+          ConfigChanges.describe("topic " + topic, comparison.declared, decision.config()));
     }
     boolean isPostponed = new ConfigChanges(admin, changes, isPaused ? Stage.KEEP_MORE : Stage.SET)
-        .compare(DynamicConfigs.topicResource(topic), "topic " + topic, decision.config(), comparison.live);
+        .compare(
+            DynamicConfigs.topicResource(topic),
+            "topic " + topic,
+            decision.config(),
+            comparison.live);
     if (!isPostponed) {
       comparisons.put(topic, comparison);
     }
@@ -165,7 +201,11 @@ public final class TopicConfigs {
     });
     guard.endSuspensions(resumed, log);
     readBack.verify(admin, state, changes, log);
-    brokers.failures().forEach((id, error) -> changes.report(
-        Subject.TOPICS, Code.NOT_COMPARED, "broker " + id + " has not described the topics: " + error));
+    brokers
+        .failures()
+        .forEach((id, error) -> changes.report(
+            Subject.TOPICS,
+            Code.NOT_COMPARED,
+            "broker " + id + " has not described the topics: " + error));
   }
 }

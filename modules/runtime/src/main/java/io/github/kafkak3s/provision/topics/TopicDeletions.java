@@ -1,23 +1,23 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
-import io.github.kafkak3s.program.retention.TopicMemory;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Uuid;
-import java.util.TreeMap;
-import io.github.kafkak3s.program.state.DesiredState;
-import io.github.kafkak3s.provision.changes.Unapplied.Code;
-import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.KafkaFuture;
-import java.util.stream.Collectors;
 import io.github.kafkak3s.program.admin.TopicRemover;
-import java.util.concurrent.ExecutionException;
+import io.github.kafkak3s.program.retention.TopicMemory;
+import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
-import java.util.List;
-import org.apache.kafka.clients.admin.TopicListing;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 
 /**
@@ -38,8 +38,12 @@ public final class TopicDeletions {
   }
 
   /** Finds the topics to delete, and records their ids. */
-  public void compare(DesiredState state, TopicMemory memory) throws ExecutionException, InterruptedException {
-    List<String> absent = state.itemsOfKind("topic").stream().filter(Item::isAbsent).map(Item::name).collect(Collectors.toList());
+  public void compare(DesiredState state, TopicMemory memory)
+      throws ExecutionException, InterruptedException {
+    List<String> absent = state.itemsOfKind("topic").stream()
+        .filter(Item::isAbsent)
+        .map(Item::name)
+        .collect(Collectors.toList());
     if (absent.isEmpty()) {
       return;
     }
@@ -54,7 +58,8 @@ public final class TopicDeletions {
         changes.report(
             Subject.topic(name),
             Code.TOPIC_REAPPEARED,
-            "Topic " + name + " is declared absent, but is not deleted, because it may have been created again since that commit."
+            "Topic " + name
+                + " is declared absent, but is not deleted, because it may have been created again since that commit."
                 + " To keep the topic, remove its entry from kafka.yaml. Otherwise stop the"
                 + " client that creates it, and delete it with kafka-topics.");
       }
@@ -63,7 +68,8 @@ public final class TopicDeletions {
 
   /** Adds the deletions to the pass. The recorded ids must have been saved. */
   public void addChanges() {
-    permitted.forEach((name, id) -> changes.add(Subject.topic(name), Stage.DELETE, "delete topic " + name, () -> delete(name, id)));
+    permitted.forEach((name, id) -> changes.add(
+        Subject.topic(name), Stage.DELETE, "delete topic " + name, () -> delete(name, id)));
   }
 
   private KafkaFuture<Void> delete(String name, Uuid id) {

@@ -1,27 +1,30 @@
 package io.github.kafkak3s.provision.topics;
 
-import io.github.kafkak3s.program.state.DesiredState;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.github.kafkak3s.program.retention.RetentionRules;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.function.Supplier;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.retention.BrokerDefaults;
-import io.github.kafkak3s.program.retention.TopicFacts;
-import java.util.Map;
-import io.github.kafkak3s.program.retention.Decision;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.github.kafkak3s.program.retention.Decision.Outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.Decision;
+import io.github.kafkak3s.program.retention.Decision.Outcome;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.TopicFacts;
+import io.github.kafkak3s.program.state.DesiredState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Checks single decisions for every pair of configs that a few values of each property allow. */
 class RetentionDecisionsTest {
-  static final Map<String, String> DEFAULTS = config("cleanup.policy=delete retention.ms=7 retention.bytes=-1 min.compaction.lag.ms=0 delete.retention.ms=1");
+  static final Map<String, String> DEFAULTS = config(
+      "cleanup.policy=delete retention.ms=7 retention.bytes=-1 min.compaction.lag.ms=0 delete.retention.ms=1");
 
   private static final List<Map<String, String>> CONFIGS = combinations(Map.of(
       "cleanup.policy", List.of("delete", "compact", "compact,delete"),
@@ -68,7 +71,9 @@ class RetentionDecisionsTest {
       """)
   void decidesWithoutRequest(String live, String declared, boolean isEmpty, String result) {
     TopicFacts facts = new TopicFacts(config(declared), config(live)).empty(isEmpty);
-    assertEquals(config(result), RetentionRules.decide(facts, BrokerDefaults.uniform(DEFAULTS)).config());
+    assertEquals(
+        config(result),
+        RetentionRules.decide(facts, BrokerDefaults.uniform(DEFAULTS)).config());
   }
 
   @ParameterizedTest
@@ -80,7 +85,8 @@ class RetentionDecisionsTest {
     }
   }
 
-  private static void checkHold(Map<String, String> declared, Map<String, String> live, BrokerDefaults defaults) {
+  private static void checkHold(
+      Map<String, String> declared, Map<String, String> live, BrokerDefaults defaults) {
     Decision decision = RetentionRules.decide(new TopicFacts(declared, live), defaults);
     Map<String, String> result = decision.config();
     Supplier<String> context = () -> "live " + live + ", declared " + declared + ", got " + result;
@@ -88,37 +94,50 @@ class RetentionDecisionsTest {
     if (decision.outcome() != Outcome.KEEP_COMPACTION) {
       assertTrue(keepsAsMuch(result, declared, defaults.declared()), context);
     }
-    assertEquals(result, RetentionRules.decide(new TopicFacts(declared, result), defaults).config(), context);
+    assertEquals(
+        result,
+        RetentionRules.decide(new TopicFacts(declared, result), defaults).config(),
+        context);
     Optional<PrintedAdvice> advice = PrintedAdvice.of(declared, decision, defaults);
     if (advice.isEmpty()) {
       assertEquals(declared, result, context);
       return;
     }
-    Decision kept = RetentionRules.decide(new TopicFacts(advice.get().keep(declared), result), defaults);
+    Decision kept =
+        RetentionRules.decide(new TopicFacts(advice.get().keep(declared), result), defaults);
     assertEquals(Outcome.APPLY, kept.outcome(), context);
     assertTrue(keepsAsMuch(kept.config(), result, defaults.declared()), context);
     Map<Limit, Long> confirmation = advice.get().confirmation();
-    Map<String, String> wanted = confirmation.isEmpty() ? with(declared, "cleanup.policy=delete") : declared;
+    Map<String, String> wanted =
+        confirmation.isEmpty() ? with(declared, "cleanup.policy=delete") : declared;
     TopicFacts confirmed = new TopicFacts(wanted, result);
     confirmation.forEach(confirmed::request);
     assertEquals(wanted, RetentionRules.decide(confirmed, defaults).config(), context);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"retention.ms=2 retention.bytes=9", "retention.ms=-1", "cleanup.policy=compact"})
+  @ValueSource(
+      strings = {"retention.ms=2 retention.bytes=9", "retention.ms=-1", "cleanup.policy=compact"})
   void deletesNothingOnBrokerThatStillHasOtherDefaults(String oldDefaults) {
     Map<String, String> running = with(DEFAULTS, oldDefaults);
     BrokerDefaults defaults = new BrokerDefaults(
-        new DesiredState(List.of("inherited cleanup.policy=delete retention.ms=7 retention.bytes=-1")), Map.of("0", running));
+        new DesiredState(
+            List.of("inherited cleanup.policy=delete retention.ms=7 retention.bytes=-1")),
+        Map.of("0", running));
     for (Map<String, String> live : CONFIGS) {
       for (Map<String, String> declared : CONFIGS) {
-        Map<String, String> result = RetentionRules.decide(new TopicFacts(declared, live), defaults).config();
-        assertTrue(keepsAsMuch(result, live, running), () -> "live " + live + ", declared " + declared + ", got " + result);
+        Map<String, String> result =
+            RetentionRules.decide(new TopicFacts(declared, live), defaults).config();
+        assertTrue(
+            keepsAsMuch(result, live, running),
+            () -> "live " + live + ", declared " + declared + ", got " + result);
       }
     }
   }
 
-  static boolean keepsAsMuch(Map<String, String> config, Map<String, String> other, Map<String, String> defaults) {
-    return Stream.of(Limit.values()).allMatch(limit -> limit.amount(config, defaults) >= limit.amount(other, defaults));
+  static boolean keepsAsMuch(
+      Map<String, String> config, Map<String, String> other, Map<String, String> defaults) {
+    return Stream.of(Limit.values())
+        .allMatch(limit -> limit.amount(config, defaults) >= limit.amount(other, defaults));
   }
 }

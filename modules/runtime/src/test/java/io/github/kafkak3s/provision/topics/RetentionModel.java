@@ -1,48 +1,52 @@
 package io.github.kafkak3s.provision.topics;
 
-import org.apache.kafka.clients.admin.Admin;
-import io.github.kafkak3s.program.state.DesiredState;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.github.kafkak3s.program.retention.RetentionRules;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.HashSet;
-import java.util.ArrayList;
-import io.github.kafkak3s.program.memory.Memory;
-import io.github.kafkak3s.program.retention.TopicMemory;
-import org.apache.kafka.common.KafkaFuture;
-import io.github.kafkak3s.program.retention.Limit;
-import io.github.kafkak3s.program.retention.BrokerDefaults;
-import java.util.Set;
-import io.github.kafkak3s.program.retention.TopicFacts;
-import java.util.Map;
-import io.github.kafkak3s.program.retention.Decision;
-import io.github.kafkak3s.program.memory.Fact;
-import io.github.kafkak3s.program.retention.Decision.Outcome;
-import io.github.kafkak3s.program.retention.Suspension;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.EnumMap;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static io.github.kafkak3s.provision.topics.RetentionDecisionsTest.DEFAULTS;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
+import io.github.kafkak3s.program.retention.BrokerDefaults;
+import io.github.kafkak3s.program.retention.Decision;
+import io.github.kafkak3s.program.retention.Decision.Outcome;
+import io.github.kafkak3s.program.retention.Limit;
+import io.github.kafkak3s.program.retention.RetentionRules;
+import io.github.kafkak3s.program.retention.Suspension;
+import io.github.kafkak3s.program.retention.TopicFacts;
+import io.github.kafkak3s.program.retention.TopicMemory;
+import io.github.kafkak3s.program.state.DesiredState;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClientQuotasResult;
+import org.apache.kafka.common.KafkaFuture;
 
 /**
  * One topic with records, in Git and in Kafka. Passes and restores use the real rules and the real
- * memory. The build is modelled: a commit that lowers a limit adds a request, and the plan lists each
- * request that the previous commit lacks. Ids recur after a revert, which is the worst case.
+ * memory. The build is modelled: a commit that lowers a limit adds a request, and the plan lists
+ * each request that the previous commit lacks. Ids recur after a revert, which is the worst case.
  */
 final class RetentionModel {
   private record Request(Limit limit, long amount, int id) {}
 
-  private record Commit(Map<String, String> config, List<Request> requests, boolean isPaused, boolean hasRestore) {}
+  private record Commit(
+      Map<String, String> config, List<Request> requests, boolean isPaused, boolean hasRestore) {}
 
   private record Entry(Fact fact, String subject, String value) {}
 
   private static final BrokerDefaults BROKERS = BrokerDefaults.uniform(DEFAULTS);
   private static final Admin NO_QUOTAS = (Admin) Proxy.newProxyInstance(
-      Admin.class.getClassLoader(), new Class<?>[] {Admin.class},
-      (proxy, method, arguments) -> new DescribeClientQuotasResult(KafkaFuture.completedFuture(Map.of())));
+      Admin.class.getClassLoader(),
+      new Class<?>[] {Admin.class},
+      (proxy, method, arguments) ->
+          new DescribeClientQuotasResult(KafkaFuture.completedFuture(Map.of())));
 
   private Commit head;
   private Commit previous;
@@ -127,11 +131,14 @@ final class RetentionModel {
     return this;
   }
 
-  /** Restores a backup of the current topic, whose records are so old that retention is suspended. */
+  /**
+   * Restores a backup of the current topic, whose records are so old that retention is suspended.
+   */
   RetentionModel restore() {
     push(new Commit(head.config, head.requests, head.isPaused, true));
     Map<String, String> saved = unsuspended();
-    live = new TreeMap<>(RetentionRules.decide(new TopicFacts(head.config, saved), BROKERS).config());
+    live = new TreeMap<>(
+        RetentionRules.decide(new TopicFacts(head.config, saved), BROKERS).config());
     assertTrue(RetentionDecisionsTest.keepsAsMuch(live, saved, DEFAULTS), "the restore keeps less");
     suspended = new TreeMap<>();
     if (Limit.TIME.amount(live, DEFAULTS) != Limit.UNLIMITED) {
@@ -157,11 +164,18 @@ final class RetentionModel {
     TopicMemory topics = new TopicMemory(desiredState(), memory);
     topics.markComplete();
     Decision decision = RetentionRules.decide(
-        topics.factsOf("t", head.config, live).paused(head.isPaused).suspension(new Suspension(suspended, !head.hasRestore)), BROKERS);
+        topics
+            .factsOf("t", head.config, live)
+            .paused(head.isPaused)
+            .suspension(new Suspension(suspended, !head.hasRestore)),
+        BROKERS);
     topics.recordApplied("t", head.config, decision);
     stored.clear();
     for (Fact fact : Fact.values()) {
-      memory.subjects(fact).forEach(subject -> stored.add(new Entry(fact, subject, memory.get(fact, subject).orElseThrow())));
+      memory
+          .subjects(fact)
+          .forEach(subject ->
+              stored.add(new Entry(fact, subject, memory.get(fact, subject).orElseThrow())));
     }
     boolean resumes = decision.isFinal() && !head.hasRestore;
     Map<String, String> before = resumes ? unsuspended() : live;
@@ -177,7 +191,9 @@ final class RetentionModel {
     for (Limit limit : Limit.values()) {
       long amount = limit.amount(live, DEFAULTS);
       long allowed = head.isPaused ? Limit.UNLIMITED : consent.getOrDefault(limit, Limit.UNLIMITED);
-      assertTrue(amount >= Math.min(allowed, limit.amount(before, DEFAULTS)), () -> "no plan lists the change from " + before + " to " + live);
+      assertTrue(
+          amount >= Math.min(allowed, limit.amount(before, DEFAULTS)),
+          () -> "no plan lists the change from " + before + " to " + live);
       if (!head.isPaused && amount <= limit.amount(head.config, DEFAULTS)) {
         consent.remove(limit);
       }
@@ -186,13 +202,15 @@ final class RetentionModel {
 
   private DesiredState desiredState() {
     List<String> lines = new ArrayList<>(List.of("topic t"));
-    head.requests.forEach(each -> lines.add("replaces t " + each.limit.token() + "=" + Limit.formatAmount(each.amount) + " id=" + each.id + " guarded"));
+    head.requests.forEach(each -> lines.add("replaces t " + each.limit.token() + "="
+        + Limit.formatAmount(each.amount) + " id=" + each.id + " guarded"));
     return new DesiredState(lines);
   }
 
   /** Runs the confirming command of the current hold, if there is one. */
   RetentionModel confirm() {
-    PrintedAdvice.of(head.config, deploy(), BROKERS).ifPresent(advice -> generate(head.config, advice.confirmation()));
+    PrintedAdvice.of(head.config, deploy(), BROKERS)
+        .ifPresent(advice -> generate(head.config, advice.confirmation()));
     return this;
   }
 
@@ -206,7 +224,8 @@ final class RetentionModel {
     PrintedAdvice.of(head.config, decision, BROKERS).ifPresent(advice -> {
       Decision kept = copy().commit(advice.keep(head.config)).deploy();
       assertEquals(Outcome.APPLY, kept.outcome(), advice.message());
-      assertTrue(RetentionDecisionsTest.keepsAsMuch(kept.config(), live, DEFAULTS), advice.message());
+      assertTrue(
+          RetentionDecisionsTest.keepsAsMuch(kept.config(), live, DEFAULTS), advice.message());
       if (!advice.confirmation().isEmpty()) {
         RetentionModel confirmed = copy().generate(head.config, advice.confirmation());
         if (advice.message().contains("remove restore")) {
