@@ -1,6 +1,7 @@
 package io.github.kafkak3s.sequences;
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
+import io.github.kafkak3s.program.memory.CredentialMark;
 import io.github.kafkak3s.sequences.Declaration.Access;
 import java.time.Duration;
 import java.time.Instant;
@@ -177,7 +178,10 @@ final class Clients implements AutoCloseable {
     if (operations.contains(AclOperation.WRITE)) {
       return Access.WRITE;
     }
-    boolean hasPassword = admin.describeUserScramCredentials().users().get().contains(user);
+    boolean hasPassword = admin.describeUserScramCredentials().all().get().values().stream()
+        .filter(each -> each.name().equals(user))
+        .flatMap(each -> each.credentialInfos().stream())
+        .anyMatch(credential -> credential.iterations() != CredentialMark.REVOKED);
     return hasPassword || !operations.isEmpty() ? Access.READ : Access.NONE;
   }
 

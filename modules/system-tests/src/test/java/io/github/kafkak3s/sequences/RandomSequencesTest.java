@@ -1,19 +1,12 @@
 package io.github.kafkak3s.sequences;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.brokers.local.RunDirectory;
-import io.github.kafkak3s.brokers.local.child.ParentWatch;
-import io.github.kafkak3s.compiler.SampleBundles;
-import java.io.File;
-import java.io.IOException;
+import io.github.kafkak3s.loopback.BrokerJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -49,33 +42,9 @@ class RandomSequencesTest {
         "restic is not on the PATH");
     Path directory = Files.createTempDirectory(
         Files.createDirectories(Path.of("target", "sequences").toAbsolutePath()), "run-");
-    List<String> command = new ArrayList<>(List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx2g",
-        "-Xms1g",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:ReservedCodeCacheSize=128m",
-        "-Duser.language=en",
-        "-Dlog4j2.level=OFF",
-        "-cp",
-        classPath(),
-        ParentWatch.class.getName(),
-        SequenceRunner.class.getName(),
-        directory.toString(),
-        System.getProperty(PROPERTY + ".shrink", "false")));
-    command.addAll(sequences());
-    Path results = directory.resolve("results.txt");
-    Process runner = new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(results.toFile())
-        .start();
-    try {
-      assertEquals(0, runner.waitFor(), Files.readString(results));
-    } finally {
-      runner.destroyForcibly().waitFor();
-      RunDirectory.deleteRecursively(directory.resolve("clusters"));
-    }
+    List<String> arguments = new ArrayList<>(sequences());
+    arguments.add(0, System.getProperty(PROPERTY + ".shrink", "false"));
+    BrokerJvm.run(SequenceRunner.class, directory, arguments);
   }
 
   private static List<String> sequences() {
@@ -87,18 +56,5 @@ class RandomSequencesTest {
     Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 4))
         .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)));
     return Stream.concat(REGRESSIONS.stream(), random).toList();
-  }
-
-  /** The classes of another plugin release come first, so its compiler and its jars are tested. */
-  private static String classPath() throws IOException {
-    List<String> entries = new ArrayList<>();
-    Optional.ofNullable(System.getProperty(PROPERTY + ".plugin")).ifPresent(entries::add);
-    Classpath.of("kafka-" + SampleBundles.RELEASE)
-        .jars()
-        .forEach(jar -> entries.add(jar.toString()));
-    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !entry.contains("kafka-clients"))
-        .forEach(entries::add);
-    return String.join(File.pathSeparator, entries);
   }
 }

@@ -71,7 +71,7 @@ public final class RetentionRules {
     if (keepsCompaction) {
       copy(List.of(CLEANUP_POLICY_CONFIG), current, wanted);
     }
-    Set<Limit> held = limitsWhere(limit -> lowers(limit, wanted) && !mayLower(limit));
+    Set<Limit> held = unrequestedLosses(wanted);
     Map<String, String> permitted = keepCurrent(held, wanted);
     Map<String, String> config = new TreeMap<>(permitted);
     copy(suspended, topic.live, config);
@@ -125,6 +125,10 @@ public final class RetentionRules {
     }
     Set<Limit> lowered = limitsWhere(limit -> lowers(limit, topic.declared));
     return lowered.isEmpty() || !lowered.stream().allMatch(this::isRequested);
+  }
+
+  private Set<Limit> unrequestedLosses(Map<String, String> config) {
+    return limitsWhere(limit -> lowers(limit, config) && !mayLower(limit));
   }
 
   private boolean lowers(Limit limit, Map<String, String> config) {
@@ -207,8 +211,9 @@ public final class RetentionRules {
     copy(Limit.PROPERTIES, topic.live, config);
     for (String name : Limit.PROPERTIES) {
       copy(List.of(name), goal, config);
-      if (Stream.concat(Stream.of(defaults.declared()), defaults.byBroker().values().stream())
-          .anyMatch(inherited -> keepsTooLittle(config, goal, inherited))) {
+      if (!unrequestedLosses(config).isEmpty()
+          || Stream.concat(Stream.of(defaults.declared()), defaults.byBroker().values().stream())
+              .anyMatch(inherited -> keepsTooLittle(config, goal, inherited))) {
         copy(List.of(name), topic.live, config);
       }
     }
