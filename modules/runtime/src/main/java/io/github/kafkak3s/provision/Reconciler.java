@@ -121,6 +121,7 @@ final class Reconciler implements AutoCloseable {
 
   @Override
   public void close() {
+    topics.close();
     connection.close();
   }
 

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.provision.access;
 
+import io.github.kafkak3s.program.admin.BrokerChannel;
+import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.memory.CredentialMark;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +18,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.DescribeUserScramCredentialsRequest;
 
 /**
  * The SCRAM credentials of all running brokers. Brokers can differ: at startup, Kafka's
@@ -31,21 +38,16 @@ final class Credentials {
 
   private Credentials() {}
 
-  /**
-   * Queries each broker. A client without a certificate, which no generated pod is, gets the list
-   * of one arbitrary broker.
-   */
+  /** Queries each broker. If none of them answers, uses the list that the admin client gets. */
   static Credentials read(Admin admin, Properties client)
       throws ExecutionException, InterruptedException {
     Credentials credentials = new Credentials();
-    if ("SSL".equals(client.getProperty("security.protocol"))) {
-      CredentialQuery query = new CredentialQuery(client);
-      for (Node broker : admin.describeCluster().nodes().get()) {
-        try {
-          credentials.brokers.add(query.list(broker));
-        } catch (IOException e) {
-          credentials.errors.add("broker " + broker.id() + " does not list its users: " + e);
-        }
+    for (Node broker : admin.describeCluster().nodes().get()) {
+      try (BrokerChannel channel = new BrokerChannel(broker, client)) {
+        credentials.brokers.add(list(channel));
+      } catch (IOException e) {
+        credentials.errors.add(
+            "broker " + broker.id() + " does not list its users: " + Log.messageWithCauses(e));
       }
     }
     if (credentials.brokers.isEmpty()) {
@@ -100,5 +102,27 @@ final class Credentials {
 
   private Stream<ScramCredentialInfo> credentialsOf(String user) {
     return brokers.stream().flatMap(broker -> broker.getOrDefault(user, List.of()).stream());
+  }
+
+  private static Map<String, List<ScramCredentialInfo>> list(BrokerChannel broker)
+      throws IOException, InterruptedException {
+    AbstractRequest request = new DescribeUserScramCredentialsRequest.Builder(
+            new DescribeUserScramCredentialsRequestData())
+        .build((short) 0);
+    DescribeUserScramCredentialsResponseData response =
+        (DescribeUserScramCredentialsResponseData) broker.send(request).data();
+    if (response.errorCode() != Errors.NONE.code()) {
+      throw new IOException(Errors.forCode(response.errorCode()).message());
+    }
+    Map<String, List<ScramCredentialInfo>> credentials = new TreeMap<>();
+    response
+        .results()
+        .forEach(user -> credentials.put(
+            user.user(),
+            user.credentialInfos().stream()
+                .map(info -> new ScramCredentialInfo(
+                    ScramMechanism.fromType(info.mechanism()), info.iterations()))
+                .collect(Collectors.toList())));
+    return credentials;
   }
 }
