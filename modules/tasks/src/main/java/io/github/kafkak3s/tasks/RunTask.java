@@ -12,13 +12,14 @@ public final class RunTask {
   static final String DIRECTORY = "run";
   private static final long RESTART_DELAY_MILLIS = 3_000;
   private static final long POLL_MILLIS = 300;
+  private static final int POLLS_AFTER_BURST = 3;
 
   private final StartTask starter;
   private final CompileStep step;
   private final SavedState saved = SavedState.persistent();
   private final SourceWatcher sources;
   private Compilation compilation;
-  private boolean hasUnprintedDenials;
+  private long pollsWithoutDenial;
 
   public RunTask(StartTask starter, CompileStep step) {
     this.starter = starter;
@@ -66,11 +67,10 @@ public final class RunTask {
     try {
       Thread.sleep(POLL_MILLIS);
       // An application's denials come in bursts, so print them after the burst.
-      boolean hasNewDenials = started.denials().collect();
-      if (hasUnprintedDenials && !hasNewDenials) {
+      pollsWithoutDenial = started.denials().collect() ? 0 : pollsWithoutDenial + 1;
+      if (pollsWithoutDenial == POLLS_AFTER_BURST) {
         started.denials().print();
       }
-      hasUnprintedDenials = hasNewDenials;
     } catch (IOException e) {
       step.log().debug("Cannot read a broker's log, perhaps because of mvn clean: " + e);
     } catch (InterruptedException e) {

@@ -8,7 +8,9 @@ import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import io.github.kafkak3s.brokers.local.RejectedStateException;
 import io.github.kafkak3s.brokers.local.SavedState;
+import io.github.kafkak3s.brokers.local.secure.TestCredentials;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.operations.denials.ExpectedDenial;
@@ -58,12 +60,12 @@ public record StartTask(
           + " start all Kafka nodes");
     }
     List<ExpectedDenial> expected = parseExpectedDenials(expectedDenials);
+    if (compilation.files().values().stream()
+        .anyMatch(file -> file.spec().find(KafkaSpec.TLS).isPresent())) {
+      TestCredentials.preloadInBackground();
+    }
     RunnableCluster cluster = requireSingleCluster(step, compilation);
-    Findings changes = new Findings();
-    step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
-    changes.sorted().stream()
-        .filter(finding -> finding.rule() == TransitionRules.STALE_IMAGE_DIGEST)
-        .forEach(finding -> log.warn(finding.message() + "\n  help: " + finding.help()));
+    warnAboutStaleImageDigest(step, compilation);
     LocalSettings settings = new LocalSettings(
         step.module().executionDirectory().resolve(directory),
         LocalSettings.Addressing.OWN_PORTS,
@@ -89,6 +91,18 @@ public record StartTask(
       Thread.currentThread().interrupt();
       throw new TaskExecutionException("The start of " + cluster.name() + " was interrupted", e);
     }
+  }
+
+  private void warnAboutStaleImageDigest(CompileStep step, Compilation compilation) {
+    // Comparing the bundles is slow, so skip it if no image has a digest.
+    if (!compilation.images().contains("@")) {
+      return;
+    }
+    Findings changes = new Findings();
+    step.reportBreakingChanges(step.committed(), compilation, Set.of(), changes);
+    changes.sorted().stream()
+        .filter(finding -> finding.rule() == TransitionRules.STALE_IMAGE_DIGEST)
+        .forEach(finding -> log.warn(finding.message() + "\n  help: " + finding.help()));
   }
 
   private LocalBrokers startWithSuitableDisks(

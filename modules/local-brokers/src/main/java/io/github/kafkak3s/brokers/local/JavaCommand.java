@@ -75,6 +75,9 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
     // Use English, like the container images, because SCRAM authentication fails in locales with
     // non-ASCII digits.
     line.add("-Duser.language=en");
+    // Kafka copies a PEM key into an in-memory PKCS #12 store for each network thread and client.
+    // Deriving the key of that store takes a third of a broker's start, and protects nothing.
+    line.add("-Dkeystore.pkcs12.keyPbeIterationCount=1");
     line.addAll(LOW_FOOTPRINT_OPTIONS);
     line.addAll(archive.jvmOptionsForLoading());
     line.addAll(options);

@@ -115,6 +115,21 @@ public final class TestCredentials implements AutoCloseable {
     return credentials;
   }
 
+  /** Starts loading the code that signs certificates, which takes about half a second. */
+  public static void preloadInBackground() {
+    Thread thread = new Thread(
+        () -> {
+          try {
+            CertificateAuthority.createForTests(KeyType.EC);
+          } catch (GeneralSecurityException e) {
+            // The same error is reported when the real CA is created.
+          }
+        },
+        "kafka-k3s-preload");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
   private static void rejectUnsupportedSecurity(KafkaNode node, ListenerSecurity listener)
       throws LocalException {
     Optional<String> peers = listener.peerMechanism();
