@@ -4,7 +4,6 @@ import io.github.kafkak3s.tasks.GenerateTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
-import java.util.List;
 import java.util.Set;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -42,7 +41,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
    * time. Set this parameter on the command line, never in the POM.
    */
   @Parameter(property = "kafka-k3s.deleteRecords")
-  private List<String> deleteRecords;
+  private Set<String> deleteRecords;
 
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.generate.skip", defaultValue = "false")

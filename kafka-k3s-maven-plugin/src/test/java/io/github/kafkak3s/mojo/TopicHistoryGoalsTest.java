@@ -140,6 +140,23 @@ class TopicHistoryGoalsTest extends GitProjectCases {
     assertNotEquals("", requests());
   }
 
+  @Test
+  void conflictWithAcceptedRemovalNeedsNoSecondAcceptance() throws Exception {
+    declare(LEDGER, OTHER);
+    commitToMain();
+    git("branch", "second");
+    MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9522"));
+    commitEdits(LEDGER, "ledger: {}");
+    MojoExtension.setVariableValueToObject(generate, "accept", Set.of());
+    String requestOfMain = requests();
+    git("checkout", "-q", "second");
+    commitEdits(OTHER, OTHER + "\n    ledger.copy: {}");
+    git(1, "merge", "main");
+    commitEdits();
+    assertEquals(requestOfMain, requests());
+    assertFalse(run(check).contains("Deletes records"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void conflictWithRevertedIncreaseRequestsNothing(boolean takesOurManifests) throws Exception {
@@ -227,9 +244,9 @@ class TopicHistoryGoalsTest extends GitProjectCases {
   }
 
   private void confirm(String value) throws Exception {
-    MojoExtension.setVariableValueToObject(generate, "deleteRecords", List.of(value));
+    MojoExtension.setVariableValueToObject(generate, "deleteRecords", Set.of(value));
     run(generate);
-    MojoExtension.setVariableValueToObject(generate, "deleteRecords", List.of());
+    MojoExtension.setVariableValueToObject(generate, "deleteRecords", Set.of());
   }
 
   private Map<String, String> manifests() throws IOException {

@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 /** The deletions of records that the user confirms with a parameter of {@code generate}. */
 record ConfirmedDeletions(List<Confirmation> confirmations) {
   /** Parses the parameter, which is null if it is not set. */
-  static ConfirmedDeletions parse(List<String> values) throws TaskFailureException {
+  static ConfirmedDeletions parse(Set<String> values) throws TaskFailureException {
     try {
       return new ConfirmedDeletions(Stream.ofNullable(values)
-          .flatMap(List::stream)
+          .flatMap(Set::stream)
           .filter(Objects::nonNull)
+          .sorted()
           .map(Confirmation::parse)
           .toList());
     } catch (IllegalArgumentException e) {

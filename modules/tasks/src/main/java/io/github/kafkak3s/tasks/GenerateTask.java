@@ -10,7 +10,6 @@ import io.github.kafkak3s.lint.LintSettings;
 import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +21,7 @@ import java.util.Set;
  * @param accept the ids of the breaking changes that the user accepts, or null for none
  * @param deleteRecords the held reductions of retention that the user confirms, or null for none
  */
-public record GenerateTask(Set<String> accept, List<String> deleteRecords, boolean skipLint) {
+public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolean skipLint) {
   public void run(CompileStep step) throws TaskFailureException {
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());

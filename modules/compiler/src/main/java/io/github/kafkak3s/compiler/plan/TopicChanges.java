@@ -30,7 +30,7 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     for (TopicDifference topic : TopicDifference.between(before, after)) {
       List<Detail> details = new ArrayList<>(detailsOf(topic, permissions));
       topic.requestedLosses().forEach(loss -> details.add(describeRequest(topic, loss)));
-      if (after.desiredState().isPaused() && needsProvisioner(topic)) {
+      if (after.desiredState().isPaused() && waitsWhilePaused(topic)) {
         details.add(ClusterChanges.WAITS_WHILE_PAUSED);
       }
       boolean deletesRecords = topic.kind() == DifferenceKind.DELETED || topic.keepsLess();
@@ -67,11 +67,14 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
             .formatted(loss.limit().label(), loss.describeAfter(), loss.describeBefore()));
   }
 
-  private static boolean needsProvisioner(TopicDifference topic) {
+  private static boolean waitsWhilePaused(TopicDifference topic) {
+    boolean onlyKeepsMore = !topic.retentionChanges().isEmpty()
+        && !topic.keepsLess()
+        && TopicRetention.PROPERTIES.containsAll(topic.changedConfigs());
     return Action.of(topic.kind()) != Action.CHANGE
         || topic.changedPartitions().isPresent()
         || topic.changedReplicas().isPresent()
-        || !topic.changedConfigs().isEmpty()
+        || (!topic.changedConfigs().isEmpty() && !onlyKeepsMore)
         || !topic.requestedLosses().isEmpty();
   }
 

@@ -109,7 +109,8 @@ final class TopicRetentionTransitions {
   }
 
   private Optional<Problem> findWithdrawal(TopicDifference topic) {
-    if (!isGuarded || topic.withdrawnLosses().isEmpty()) {
+    // The finding about a held loss already has the confirming command.
+    if (!isGuarded || topic.heldLosses().containsAll(topic.withdrawnLosses())) {
       return Optional.empty();
     }
     return Optional.of(new Problem(
