@@ -79,7 +79,7 @@ final class ImportTask {
             "The imported kafka.yaml has an error that you must fix manually: " + finding));
     if (!paths.relativeToProject(manifests).isEmpty()) {
       log.info(
-          "Only %s was read. If topics or users are in other directories, pass their common parent as kafka-k3s.manifests."
+          "Only \"%s\" was read. If topics or users are in other directories, pass their common parent as kafka-k3s.manifests."
               .formatted(paths.displayPath(manifests)));
     }
     return result.kafkaYaml();
