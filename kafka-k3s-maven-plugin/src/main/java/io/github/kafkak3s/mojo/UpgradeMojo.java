@@ -30,7 +30,7 @@ public final class UpgradeMojo extends AbstractClusterMojo {
 
   /** Prints the plan and the notes without writing manifests. */
   @Parameter(property = "kafka-k3s.upgrade.dryRun", defaultValue = "false")
-  private boolean dryRun;
+  private boolean upgradeDryRun;
 
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.upgrade.skip", defaultValue = "false")
@@ -46,6 +46,6 @@ public final class UpgradeMojo extends AbstractClusterMojo {
         "upgrade",
         skipUpgrade,
         outputDirectory,
-        new UpgradeTask(restartKafka, dryRun, skipLint)::run);
+        new UpgradeTask(restartKafka, upgradeDryRun, skipLint)::run);
   }
 }

@@ -161,7 +161,7 @@ class DescriptorTest {
 
   /** The parameter types to which Maven can convert any string without an error. */
   private static final Set<String> ALLOWED_PARAMETER_TYPES =
-      Set.of("java.lang.String", "java.io.File", "java.util.Set", "boolean");
+      Set.of("java.lang.String", "java.io.File", "java.util.List", "java.util.Set", "boolean");
 
   private static void assertNamedLikeItsProperty(MojoDescriptor goal, Parameter parameter) {
     String expression =

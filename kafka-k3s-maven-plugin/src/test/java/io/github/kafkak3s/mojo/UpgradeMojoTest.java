@@ -64,7 +64,7 @@ class UpgradeMojoTest extends GitProjectCases {
   @Test
   void dryRunPrintsTheStepsAndLimitationsOfAnOldBundle() throws Exception {
     Map<String, String> released = copyReleasedCase("drill");
-    MojoExtension.setVariableValueToObject(upgrade, "dryRun", true);
+    MojoExtension.setVariableValueToObject(upgrade, "upgradeDryRun", true);
 
     assertContains(
         run(upgrade), "declare the manual changes", "A renewed certificate needs", "replaced disk");
@@ -72,31 +72,37 @@ class UpgradeMojoTest extends GitProjectCases {
   }
 
   @Test
-  void adoptsPodDefaultsOnlyOnRequest() throws Exception {
-    copyReleasedCase("end-to-end");
+  void adoptsPodDefaultsOnRequestAndOneRollingUpdateAtATime() throws Exception {
+    copyReleasedCase("drill");
     run(upgrade);
     assertContains(run(check), "deploy/kafka: this plugin has newer pod defaults");
 
     MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
 
+    assertContains(
+        run(upgrade), "loads a renewed certificate", "this plugin has newer pod defaults");
+    assertContains(
+        assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
+        "needs two rolling updates");
+    commit();
     assertContains(run(upgrade), "StatefulSet kafka", "node.jar has a ConfigMap of its own");
     assertFalse(run(check).contains("this plugin has"));
   }
 
   @Test
   void upgradesOnlyTheSelectedEnvironment() throws Exception {
-    Map<String, String> released = copyReleasedCase("upgrade");
+    Map<String, String> released = copyReleasedCase("end-to-end");
     Map<String, String> both = new TreeMap<>(released);
     released.forEach((name, text) -> both.put(name.replace("kafka/", "other/"), text));
     CaseFiles.replaceContents(directory.resolve("deploy"), both);
-    appendToKafkaYaml("environments: {kafka: {}, other: {}}\n");
+    appendToKafkaYaml(
+        "environments: {kafka: {spec: {clusterId: So_eEqz5kGMDS6JgOEPPXw}}, other: {}}\n");
     MojoExtension.setVariableValueToObject(upgrade, "environment", "kafka");
 
-    commit();
+    Map<String, String> other = CaseFiles.readFiles(directory.resolve("deploy/other"));
 
-    run(upgrade);
-
-    assertContains(run(check), "deploy/other: this plugin has a newer");
+    assertContains(run(upgrade), "Plan for kafka,", "new version");
+    assertEquals(other, CaseFiles.readFiles(directory.resolve("deploy/other")));
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.UpgradeScope;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -37,6 +38,9 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
     }
     Compilation upgraded = result.orElseThrow();
     requireCompleteUpgrade(step, committed, upgraded);
+    if (restartKafka) {
+      requireOneRollingUpdate(upgrading, upgraded);
+    }
     if (dryRun) {
       Findings transitions = new Findings();
       plan.compareAndPrint(
@@ -85,6 +89,29 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
     }
   }
 
+  /**
+   * Fails if two uncommitted runs would skip a defaults version that the pods must pass through.
+   */
+  private static void requireOneRollingUpdate(CompileStep step, Compilation upgraded)
+      throws TaskFailureException {
+    for (Cluster cluster : upgraded.clusters().values()) {
+      boolean skipsLevel = step.committed().parents().stream()
+          .flatMap(parent ->
+              parent
+                  .bundles()
+                  .readFilesEndingWith(cluster.directory(), "-statefulset.yaml")
+                  .stream())
+          .map(text -> DowngradeChain.newestLevelReachableFrom(
+              DefaultsAnnotation.parseDefaults(text).level()))
+          .anyMatch(reachable -> reachable.compareTo(cluster.defaults().level()) < 0);
+      if (skipsLevel) {
+        throw new TaskFailureException(
+            "%s/%s needs two rolling updates. Commit the first, wait until it has rolled out, and then upgrade again"
+                .formatted(step.outputDisplayPath(), cluster.directory()));
+      }
+    }
+  }
+
   private static void printNotes(CompileStep step, Compilation committed, Compilation upgraded) {
     upgraded.clusters().forEach((directory, cluster) -> {
       printList(
@@ -115,6 +142,7 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
     }
     return dryRun
         ? "This was a dry run, so no manifests were written"
-        : "Commit and deploy %s before you make other changes".formatted(step.outputDisplayPath());
+        : "Commit the changes in %s, and let them roll out before you make others"
+            .formatted(step.outputDisplayPath());
   }
 }
