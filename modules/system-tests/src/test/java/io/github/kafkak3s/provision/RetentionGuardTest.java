@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision;
 
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.PropertiesLines;
@@ -10,11 +11,13 @@ import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.admin.TopicRemover;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.retention.Limit;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,11 +25,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -40,6 +47,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys generated commits to two brokers, and counts which of a topic's old records remain. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
@@ -228,6 +237,25 @@ class RetentionGuardTest {
     loseMemory();
     deploy(later, HELD);
     assertRemaining(RECORDS, "phoenix");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void topicKeepsItsOverridesIfItsDeletionFails(int failingRequest) throws Exception {
+    String name = "survivor" + failingRequest;
+    cluster.createTopic(name, 0, FOREVER);
+    Uuid id = cluster.admin().listTopics().namesToListings().get().get(name).topicId();
+    AtomicInteger requests = new AtomicInteger();
+    Admin failing = (Admin) Proxy.newProxyInstance(
+        Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, arguments) -> {
+          if (method.getName().equals("deleteTopics")
+              && requests.incrementAndGet() == failingRequest) {
+            throw new KafkaException("rejected");
+          }
+          return method.invoke(cluster.admin(), arguments);
+        });
+    assertThrows(KafkaException.class, () -> new TopicRemover(failing).delete(name, id));
+    assertEquals(FOREVER, cluster.overridesOf(name));
   }
 
   @Test

@@ -27,7 +27,8 @@ record Declaration(
   enum Retention {
     FOREVER("{partitions: 2, config: {retention.ms: -1}}"),
     COMPACTED("{partitions: 2, config: {cleanup.policy: compact}}"),
-    EVERYTHING("{partitions: 2, config: {cleanup.policy: delete, retention.ms: -1}}"),
+    EVERYTHING(
+        "{partitions: 2, config: {cleanup.policy: delete, retention.ms: -1, retention.bytes: -1}}"),
     INHERITED("{partitions: 2}"),
     ONE_DAY("{partitions: 2, config: {retention.ms: 86400000}}"),
     ABSENT("{state: absent}");

@@ -1,22 +1,25 @@
 package io.github.kafkak3s.program.admin;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
 
 /**
@@ -35,14 +38,34 @@ public final class BrokerChannel implements AutoCloseable {
   /** Creates a channel that its first request connects. */
   public BrokerChannel(Node broker, Properties client) {
     this.broker = broker;
-    LogContext context = new LogContext();
-    selector = new Selector(
-        Selector.NO_IDLE_TIMEOUT_MS,
-        metrics,
-        Time.SYSTEM,
-        CLIENT_ID,
-        ClientUtils.createChannelBuilder(new AdminClientConfig(client), Time.SYSTEM, context),
-        context);
+    try {
+      selector = createSelector(new AdminClientConfig(client), metrics);
+    } catch (ReflectiveOperationException e) {
+      throw new KafkaException("Cannot create a connection to broker " + broker.id(), e);
+    }
+  }
+
+  /** Uses reflection, because Kafka 4.4 has moved the class LogContext to another package. */
+  private static Selector createSelector(AdminClientConfig config, Metrics metrics)
+      throws ReflectiveOperationException {
+    Method factory = Stream.of(ClientUtils.class.getMethods())
+        .filter(method ->
+            method.getName().equals("createChannelBuilder") && method.getParameterCount() == 3)
+        .findFirst()
+        .orElseThrow(() -> new NoSuchMethodException("ClientUtils.createChannelBuilder"));
+    Class<?> logContextClass = factory.getParameterTypes()[2];
+    Object logContext = logContextClass.getConstructor().newInstance();
+    Object builder = factory.invoke(null, config, Time.SYSTEM, logContext);
+    return Selector.class
+        .getConstructor(
+            long.class,
+            Metrics.class,
+            Time.class,
+            String.class,
+            ChannelBuilder.class,
+            logContextClass)
+        .newInstance(
+            Selector.NO_IDLE_TIMEOUT_MS, metrics, Time.SYSTEM, CLIENT_ID, builder, logContext);
   }
 
   public AbstractResponse send(AbstractRequest request) throws IOException, InterruptedException {

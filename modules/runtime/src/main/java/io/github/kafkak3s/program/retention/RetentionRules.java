@@ -72,6 +72,8 @@ public final class RetentionRules {
       copy(List.of(CLEANUP_POLICY_CONFIG), current, wanted);
     }
     Set<Limit> held = unrequestedLosses(wanted);
+    // A held policy can activate a limit that the inherited policy would have left unused.
+    held.addAll(unrequestedLosses(keepCurrent(held, wanted)));
     Map<String, String> permitted = keepCurrent(held, wanted);
     Map<String, String> config = new TreeMap<>(permitted);
     copy(suspended, topic.live, config);
