@@ -37,6 +37,8 @@ class PlannedAccessTest {
     private Runner() {}
 
     public static void main(String[] arguments) throws Exception {
+      // Each client encrypts its PEM key into an in-memory keystore, which is slow by default.
+      System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
       boolean hasPassed = true;
       try (TokenIssuer issuer = new TokenIssuer()) {
         System.setProperty(
