@@ -79,12 +79,14 @@ final class AccessChanges {
     return change(action, user, details);
   }
 
-  /** A paused provisioner still removes access. */
+  /** A paused provisioner still removes access, and adds the ACLs that replace removed ACLs. */
   private static boolean waitsWhilePaused(UserDifference user) {
     if (user.kind() != DifferenceKind.CHANGED) {
       return user.kind() == DifferenceKind.ADDED;
     }
-    return user.gained().stream().anyMatch(acl -> !acl.isDenied())
+    boolean onlyGains = user.gained().stream().anyMatch(acl -> !acl.isDenied())
+        && user.lost().stream().allMatch(Permission::isDenied);
+    return onlyGains
         || user.lost().stream().anyMatch(Permission::isDenied)
         || !user.quotasBefore().equals(user.quotasAfter());
   }
