@@ -52,7 +52,8 @@ public final class LintRun {
   private final Map<String, Integer> fingerprints = new HashMap<>();
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
-  private final Set<String> traced = new HashSet<>();
+  private final Map<String, String> firstTopicByKey = new HashMap<>();
+private final Set<String> traced = new HashSet<>();
   private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
   private final List<Proof> proofs = new ArrayList<>();
@@ -323,7 +324,7 @@ public final class LintRun {
       }
       finding = finding.withSeverity(decision.get().severity().get());
     }
-    String key = onlyCounts ? "" : withOccurrenceNumber(objectFinding.key());
+    String key = onlyCounts ? "" : withOccurrenceNumber(keyPerTopic(objectFinding));
     if (canBeBaselined(finding) && baseline.matchAndMarkUsed(key)) {
       baselined++;
       return;
@@ -366,6 +367,15 @@ public final class LintRun {
    */
   private static boolean canBeBaselined(Finding finding) {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);
+  }
+
+  /**
+   * Returns a fingerprint key that differs between the topics that overlays make from one base. The first topic keeps the plain key, which existing baselines contain.
+   */
+  private String keyPerTopic(ObjectFinding found) {
+    String topic = topicNameOf(found);
+    boolean isFirst = topic.isEmpty() || firstTopicByKey.computeIfAbsent(found.key(), key -> topic).equals(topic);
+    return isFirst ? found.key() : found.key() + "\n" + topic;
   }
 
   private String withOccurrenceNumber(String key) {
