@@ -53,7 +53,7 @@ public final class LintRun {
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
   private final Map<String, String> firstTopicByKey = new HashMap<>();
-private final Set<String> traced = new HashSet<>();
+  private final Set<String> traced = new HashSet<>();
   private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
   private final List<Proof> proofs = new ArrayList<>();
@@ -370,11 +370,13 @@ private final Set<String> traced = new HashSet<>();
   }
 
   /**
-   * Returns a fingerprint key that differs between the topics that overlays make from one base. The first topic keeps the plain key, which existing baselines contain.
+   * Returns a fingerprint key that differs between the topics that overlays make from one base. The
+   * first topic keeps the plain key, which existing baselines contain.
    */
   private String keyPerTopic(ObjectFinding found) {
     String topic = topicNameOf(found);
-    boolean isFirst = topic.isEmpty() || firstTopicByKey.computeIfAbsent(found.key(), key -> topic).equals(topic);
+    boolean isFirst = topic.isEmpty()
+        || firstTopicByKey.computeIfAbsent(found.key(), key -> topic).equals(topic);
     return isFirst ? found.key() : found.key() + "\n" + topic;
   }
 

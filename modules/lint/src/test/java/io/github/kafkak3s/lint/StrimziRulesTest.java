@@ -223,7 +223,8 @@ class StrimziRulesTest {
 
     List<Finding> found = findingsOf("KK3503");
 
-    assertEquals(2, found.size()); assertEquals(2, found.stream().map(Finding::identity).distinct().count());
+    assertEquals(2, found.size());
+    assertEquals(2, found.stream().map(Finding::identity).distinct().count());
     assertTrue(
         found.toString().contains("east") && found.toString().contains("west"), found::toString);
   }
