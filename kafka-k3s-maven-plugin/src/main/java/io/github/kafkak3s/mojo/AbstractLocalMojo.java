@@ -55,7 +55,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
    * {@code user:type:name}, such as {@code shop:topic:orders.*}. The types are {@code topic},
    * {@code group}, {@code transactional-id} and {@code cluster}.
    */
-  @Parameter(property = "kafka-k3s.local.expectedDenials")
+  @Parameter(property = "kafka-k3s.expectedDenials")
   private List<String> expectedDenials = List.of();
 
   /** Skips the {@code start}, {@code stop} and {@code run} goals. */

@@ -58,7 +58,7 @@ public final class StartMojo extends AbstractLocalMojo {
    * {@code false} if another plugin uses the brokers. It has no effect on {@code mvn
    * kafka-k3s:start}.
    */
-  @Parameter(property = "kafka-k3s.local.requireTests", defaultValue = "true")
+  @Parameter(property = "kafka-k3s.requireTests", defaultValue = "true")
   private boolean requireTests;
 
   @Override

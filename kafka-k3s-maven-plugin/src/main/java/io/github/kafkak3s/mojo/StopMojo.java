@@ -22,7 +22,7 @@ public final class StopMojo extends AbstractGoalMojo {
    * Whether to fail the build if the brokers denied a request that is not among the
    * {@code expectedDenials} of {@code start}. By default, such a request causes a warning.
    */
-  @Parameter(property = "kafka-k3s.local.failOnDenial", defaultValue = "false")
+  @Parameter(property = "kafka-k3s.failOnDenial", defaultValue = "false")
   private boolean failOnDenial;
 
   @Override

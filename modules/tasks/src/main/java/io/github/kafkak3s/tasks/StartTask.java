@@ -154,7 +154,7 @@ public record StartTask(
       Optional<ExpectedDenial> parsed = ExpectedDenial.parse(text);
       GoalParameters.failUnlessValid(
           parsed.isPresent(),
-          "local.expectedDenials",
+          "expectedDenials",
           text,
           "is not of the form user:type:name, such as shop:topic:orders.*. The types are topic, group, transactional-id and cluster");
       expected.add(parsed.orElseThrow());
