@@ -34,7 +34,7 @@ class DescriptorTest {
   private static final Map<String, MojoDescriptor> GOALS = new TreeMap<>();
 
   private static final Pattern GOAL_NAME_PREFIX =
-      Pattern.compile("^(rehearse|local|forward)([A-Z])");
+      Pattern.compile("^(rehearse|local|forward|upgrade)([A-Z])");
 
   /** The properties that Maven and Failsafe use to skip tests. */
   private static final Map<String, String> STANDARD_SKIP_PROPERTIES =
