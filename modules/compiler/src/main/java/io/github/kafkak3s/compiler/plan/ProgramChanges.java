@@ -99,7 +99,12 @@ public final class ProgramChanges {
           BundledProgram.RESTARTER,
           ProgramVersion.FIRST_WATCHER,
           Section.CLUSTER,
-          "deletes backup Jobs that cannot start"));
+          "deletes backup Jobs that cannot start"),
+      new Feature(
+          BundledProgram.RESTARTER,
+          ProgramVersion.CURRENT,
+          Section.CLUSTER,
+          "waits for a backup Job that is only briefly unready"));
 
   private final IndexedBundle before;
   private final IndexedBundle after;
