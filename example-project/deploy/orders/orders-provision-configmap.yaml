@@ -19,15 +19,21 @@ data:
     default min.insync.replicas=2
     undeclared revoke
     inherited brokers=0,1,2 cleanup.policy=delete delete.retention.ms=86400000 min.compaction.lag.ms=0 retention.bytes=536870912 retention.ms=259200000
-    topic orders.billed partitions=6 cleanup.policy=compact
-    topic orders.created partitions=6
     login scram-sha-512
+    # begin billing
     user billing
     allow billing read topic orders.created
     allow billing write topic orders.billed
     allow billing read group billing
+    # end billing
+    # begin orders
+    topic orders.billed partitions=6 cleanup.policy=compact
+    topic orders.created partitions=6
+    # end orders
+    # begin shop
     user shop
     allow shop write topic orders.created
+    # end shop
   client.properties: |
     bootstrap.servers=orders-0.orders.orders.svc.cluster.local:9094,orders-1.orders.orders.svc.cluster.local:9094,orders-2.orders.orders.svc.cluster.local:9094
     security.protocol=SSL

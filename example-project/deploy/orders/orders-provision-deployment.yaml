@@ -28,7 +28,17 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: 0f4d619c90d2b87704c0dc1bb8a85bfe3a4a803f8dcdb39c7b9e62ae685ba59e
+        kafka-k3s/config-sha256: |
+          ce2a478eb6db4e681e750c71666b09545ddd458d1f24778b23ff106c13a8ab28
+          # begin billing
+          da510b7167c9c6c2
+          # end billing
+          # begin orders
+          9af35b8fb3dc1ef2
+          # end orders
+          # begin shop
+          a1bf168962e69dc7
+          # end shop
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -74,10 +84,19 @@ spec:
               command:
                 - /bin/sh
                 - -c
-                - test -f /tmp/provision/ready
+                - test -f /tmp/provision/ready && [ $((`date +%s` - `date -r /tmp/provision/ready +%s`)) -lt 300 ]
             periodSeconds: 5
             timeoutSeconds: 10
             failureThreshold: 2
+          livenessProbe:
+            exec:
+              command:
+                - /bin/sh
+                - -c
+                - test -f /tmp/provision/report.json && [ $((`date +%s` - `date -r /tmp/provision/report.json +%s`)) -lt 300 ]
+            periodSeconds: 60
+            timeoutSeconds: 10
+            failureThreshold: 10
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -105,8 +124,12 @@ spec:
           configMap:
             name: orders-provision
         - name: program
-          configMap:
-            name: orders-provision-program
+          projected:
+            sources:
+              - configMap:
+                  name: orders-provision-program
+              - configMap:
+                  name: orders-provision-program.2
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
@@ -116,18 +139,24 @@ spec:
         - name: passwords
           projected:
             sources:
+              # begin billing
               - secret:
                   name: orders-user-billing
                   items:
                     - key: password
                       path: billing
                   optional: true
+              # end billing
+              # begin orders
+              # end orders
+              # begin shop
               - secret:
                   name: orders-user-shop
                   items:
                     - key: password
                       path: shop
                   optional: true
+              # end shop
       dnsConfig:
         options:
           - name: ndots

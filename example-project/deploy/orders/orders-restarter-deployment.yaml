@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/restarter: "true"
       annotations:
-        kafka-k3s/config-sha256: fb8ca102934a779f4c4d4b258a1364a29f5a0cbe9534c554e1cc4c3e2b562010
+        kafka-k3s/config-sha256: 082c855af8aa76b0d8627b8d3998c66d87d75e00eca2f2df6345db481c096085
     spec:
       serviceAccountName: orders-restarter
       automountServiceAccountToken: true
