@@ -58,6 +58,12 @@
               <goal>start</goal>
               <goal>stop</goal>
             </goals>
+            <configuration>
+              <failOnDenial>true</failOnDenial>
+              <expectedDenials>
+                <denial>billing:topic:orders.created</denial>
+              </expectedDenials>
+            </configuration>
           </execution>
         </executions>
       </plugin>
