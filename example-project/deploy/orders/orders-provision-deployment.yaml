@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          ce2a478eb6db4e681e750c71666b09545ddd458d1f24778b23ff106c13a8ab28
+          22dc6ddb3b6e5071a5377efb1e093fa43c4392bcba555cf8356e3b66fe1f5519
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -22,6 +22,7 @@ import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
+import io.github.kafkak3s.program.memory.CredentialMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,9 +173,12 @@ class PlannedChangesTest {
     for (String topic : admin.listTopics().names().get()) {
       state.put("topic " + topic, observeTopic(admin, topic));
     }
-    for (String user : admin.describeUserScramCredentials().users().get()) {
-      state.put("user " + user, new TreeSet<>());
-    }
+    admin.describeUserScramCredentials().all().get().forEach((user, description) -> {
+      if (description.credentialInfos().stream()
+          .anyMatch(credential -> credential.iterations() != CredentialMark.REVOKED)) {
+        state.put("user " + user, new TreeSet<>());
+      }
+    });
     for (AclBinding acl : admin.describeAcls(AclBindingFilter.ANY).values().get()) {
       valuesOf(acl.entry().principal().replace("User:", "user "), state).add("acl=" + format(acl));
     }

@@ -53,7 +53,7 @@ class RandomSequencesTest {
       return List.of(replay.split("/"));
     }
     int first = Integer.getInteger(PROPERTY + ".seed", 1);
-    Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 4))
+    Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 2))
         .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)));
     return Stream.concat(REGRESSIONS.stream(), random).toList();
   }

@@ -4,7 +4,6 @@ import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.memory.CredentialMark;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
@@ -14,10 +13,9 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 /**
  * Verifies passwords. Kafka does not return them, so the only comparison is to authenticate, which
  * is expensive. A result therefore holds until the password or the credential's iteration count
- * changes, or until it is among the oldest results.
+ * changes, or until it is the oldest result at the start of a pass.
  */
 final class PasswordVerifier {
-  private static final int REVERIFIED_PER_PASS = 2;
 
   private final String servers;
   private final Properties client;
@@ -40,8 +38,8 @@ final class PasswordVerifier {
     return servers;
   }
 
-  void expireOldestResults() {
-    List.copyOf(verified.keySet()).stream().limit(REVERIFIED_PER_PASS).forEach(verified::remove);
+  void expireOldestResult() {
+    verified.keySet().stream().findFirst().ifPresent(verified::remove);
   }
 
   boolean verify(String name, int iterations, String password)

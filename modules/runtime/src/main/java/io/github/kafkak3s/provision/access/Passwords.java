@@ -51,7 +51,7 @@ public final class Passwords {
   void compare(
       Admin admin, ChangeSet changes, List<Item> users, Credentials credentials, UserMemory memory)
       throws InterruptedException {
-    verifier.expireOldestResults();
+    verifier.expireOldestResult();
     Pass pass = new Pass(admin, changes, credentials, memory);
     for (Item user : users) {
       Optional<String> password = files.declaredPassword(user.name(), changes);
