@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          22dc6ddb3b6e5071a5377efb1e093fa43c4392bcba555cf8356e3b66fe1f5519
+          fafd863ade3b0eaf4c209515535875b0faca0a22f3e136cfe1cfa9cedf23a339
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -6,6 +6,7 @@ import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.provision.access.CredentialReader;
 import io.github.kafkak3s.provision.access.Passwords;
 import io.github.kafkak3s.provision.access.UserChanges;
 import io.github.kafkak3s.provision.changes.ChangeSet;
@@ -32,7 +33,7 @@ final class Reconciler implements AutoCloseable {
   private final DesiredState state;
   private final Log log;
   private final Connection connection;
-  private final Properties client;
+  private final CredentialReader credentials;
   private final Optional<Fence> fence;
   private final Optional<Passwords> passwords;
   private final TopicSteps topics;
@@ -47,15 +48,16 @@ final class Reconciler implements AutoCloseable {
 
   Reconciler(Arguments arguments, DesiredState state, Optional<Fence> fence, Log log)
       throws IOException {
-    this.client = arguments.readClientProperties();
+    Properties client = arguments.readClientProperties();
     this.state = state;
     this.log = log;
 
     this.connection = new Connection(client);
     this.fence = fence;
+    this.credentials = new CredentialReader(client);
     this.passwords = arguments
         .passwordDirectory()
-        .map(directory -> new Passwords(directory, arguments.userServers(), client));
+        .map(directory -> new Passwords(directory, arguments.userServers(), client, credentials));
     PlacementGoals goals = new PlacementGoals(state);
     BackupLedger ledger = new BackupLedger(client);
     this.moves = new MoveSchedule(state, goals, ledger, log);
@@ -122,6 +124,7 @@ final class Reconciler implements AutoCloseable {
   @Override
   public void close() {
     topics.close();
+    credentials.close();
     connection.close();
   }
 
@@ -164,7 +167,7 @@ final class Reconciler implements AutoCloseable {
       if (state.itemsOfKind("login").isEmpty()) {
         return;
       }
-      UserChanges live = new UserChanges(admin, client, memory, changes, state);
+      UserChanges live = new UserChanges(admin, credentials, memory, changes, state);
       live.addRevocations();
       result.undeclaredUsers().addAll(live.undeclaredUsers());
       liveUsers = Optional.of(live);

@@ -1,28 +1,14 @@
 package io.github.kafkak3s.provision.access;
 
-import io.github.kafkak3s.program.admin.BrokerChannel;
-import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.memory.CredentialMark;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.DescribeUserScramCredentialsRequest;
 
 /**
  * The SCRAM credentials of all running brokers. Brokers can differ: at startup, Kafka's
@@ -33,33 +19,12 @@ final class Credentials {
   /** The mechanism of declared users. */
   static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_512;
 
-  private final List<Map<String, List<ScramCredentialInfo>>> brokers = new ArrayList<>();
-  private final List<String> errors = new ArrayList<>();
+  private final List<Map<String, List<ScramCredentialInfo>>> brokers;
+  private final List<String> errors;
 
-  private Credentials() {}
-
-  /** Queries each broker. If none of them answers, uses the list that the admin client gets. */
-  static Credentials read(Admin admin, Properties client)
-      throws ExecutionException, InterruptedException {
-    Credentials credentials = new Credentials();
-    for (Node broker : admin.describeCluster().nodes().get()) {
-      try (BrokerChannel channel = new BrokerChannel(broker, client)) {
-        credentials.brokers.add(list(channel));
-      } catch (IOException e) {
-        credentials.errors.add(
-            "broker " + broker.id() + " does not list its users: " + Log.messageWithCauses(e));
-      }
-    }
-    if (credentials.brokers.isEmpty()) {
-      Map<String, List<ScramCredentialInfo>> listed = new TreeMap<>();
-      admin
-          .describeUserScramCredentials()
-          .all()
-          .get()
-          .forEach((name, user) -> listed.put(name, user.credentialInfos()));
-      credentials.brokers.add(listed);
-    }
-    return credentials;
+  Credentials(List<Map<String, List<ScramCredentialInfo>>> brokers, List<String> errors) {
+    this.brokers = brokers;
+    this.errors = errors;
   }
 
   /** Returns a message for each broker that could not be queried. */
@@ -102,27 +67,5 @@ final class Credentials {
 
   private Stream<ScramCredentialInfo> credentialsOf(String user) {
     return brokers.stream().flatMap(broker -> broker.getOrDefault(user, List.of()).stream());
-  }
-
-  private static Map<String, List<ScramCredentialInfo>> list(BrokerChannel broker)
-      throws IOException, InterruptedException {
-    AbstractRequest request = new DescribeUserScramCredentialsRequest.Builder(
-            new DescribeUserScramCredentialsRequestData())
-        .build((short) 0);
-    DescribeUserScramCredentialsResponseData response =
-        (DescribeUserScramCredentialsResponseData) broker.send(request).data();
-    if (response.errorCode() != Errors.NONE.code()) {
-      throw new IOException(Errors.forCode(response.errorCode()).message());
-    }
-    Map<String, List<ScramCredentialInfo>> credentials = new TreeMap<>();
-    response
-        .results()
-        .forEach(user -> credentials.put(
-            user.user(),
-            user.credentialInfos().stream()
-                .map(info -> new ScramCredentialInfo(
-                    ScramMechanism.fromType(info.mechanism()), info.iterations()))
-                .collect(Collectors.toList())));
-    return credentials;
   }
 }

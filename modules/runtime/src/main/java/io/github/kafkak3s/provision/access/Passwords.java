@@ -33,7 +33,7 @@ public final class Passwords {
 
   private final PasswordFiles files;
   private final PasswordVerifier verifier;
-  private final Properties client;
+  private final CredentialReader reader;
 
   /**
    * Creates an instance that has verified no password yet.
@@ -42,10 +42,10 @@ public final class Passwords {
    * @param userServers the bootstrap servers for users
    * @param client the provisioner's own client properties
    */
-  public Passwords(Path directory, String userServers, Properties client) {
+  public Passwords(Path directory, String userServers, Properties client, CredentialReader reader) {
     this.files = new PasswordFiles(directory);
     this.verifier = new PasswordVerifier(userServers, client);
-    this.client = client;
+    this.reader = reader;
   }
 
   void compare(
@@ -180,7 +180,7 @@ public final class Passwords {
     private boolean confirm(Map<String, String> passwords)
         throws ExecutionException, InterruptedException {
       passwords.forEach((name, password) -> remember(name, password, CredentialMark.DECLARED));
-      Credentials current = Credentials.read(admin, client);
+      Credentials current = reader.read(admin);
       return passwords.keySet().stream().allMatch(current::isOnAllBrokers)
           && verifier.verifyRequest(passwords);
     }

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -40,13 +39,9 @@ public final class UserChanges {
   private final Credentials credentials;
   private final UserMemory memory;
 
-  /**
-   * Reads the cluster's users.
-   *
-   * @param client the properties of the admin client
-   */
+  /** Reads the cluster's users. */
   public UserChanges(
-      Admin admin, Properties client, Memory memory, ChangeSet changes, DesiredState state)
+      Admin admin, CredentialReader reader, Memory memory, ChangeSet changes, DesiredState state)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
@@ -54,7 +49,7 @@ public final class UserChanges {
     this.memory = new UserMemory(memory);
     this.acls = new AclChanges(admin, changes, state, users);
     this.quotas = new QuotaChanges(admin, changes, users);
-    this.credentials = Credentials.read(admin, client);
+    this.credentials = reader.read(admin);
     credentials.errors().forEach(error -> changes.report(Subject.USERS, Code.NOT_COMPARED, error));
   }
 
