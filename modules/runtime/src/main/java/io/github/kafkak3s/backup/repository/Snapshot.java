@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** A restic snapshot: one backup of one broker. */
 public final class Snapshot {
-  /** The label whose value is the {@link History#idOf id} of the cluster that made a snapshot. */
+  /** The label whose value is the history id of the cluster that made a snapshot. */
   public static final String HISTORY_LABEL = "history";
 
   /** A label with the id of an earlier cluster whose topics were restored, or have survived. */
