@@ -115,6 +115,7 @@ class GeneratedBundleStartupTest {
         new LocalSettings(run, Addressing.OWN_ADDRESSES, Optional.empty(), false));
   }
 
+  @Tag("all-releases")
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @MethodSource("cases")
   void clusterMatchesKafkaYaml(String caseName, String release) throws Exception {
