@@ -39,6 +39,13 @@ public final class SampleBundles {
 
   private SampleBundles() {}
 
+  /** Returns the releases in {@code -Dkafka-k3s.releases}, or all releases by default. */
+  public static Stream<String> selectedReleases() {
+    String selected = System.getProperty("kafka-k3s.releases", "");
+    return RELEASES.stream()
+        .filter(release -> selected.isEmpty() || List.of(selected.split(",")).contains(release));
+  }
+
   /** Returns the bundle directory of a case. */
   public static Path bundle(String caseName) throws IOException {
     return bundle(caseName, RELEASE);

@@ -3,7 +3,6 @@ package io.github.kafkak3s.backup;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 
 import io.github.kafkak3s.compiler.SampleBundles;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -18,10 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 class BackupAllReleasesTest {
   @TestFactory
   Stream<DynamicContainer> backsUpAndRestoresOnEveryRelease() {
-    String selected = System.getProperty("kafka-k3s.releases", "");
-    return SampleBundles.RELEASES.stream()
-        .filter(
-            release -> selected.isEmpty() || List.of(selected.split(",", -1)).contains(release))
+    return SampleBundles.selectedReleases()
         .map(release ->
             dynamicContainer("Kafka " + release, BackupCases.basicAndRestartCases(release)));
   }

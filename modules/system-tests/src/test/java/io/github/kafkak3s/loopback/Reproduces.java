@@ -43,9 +43,8 @@ public @interface Reproduces {
     @Override
     public Stream<Arguments> provideArguments(
         ParameterDeclarations parameters, ExtensionContext context) {
-      String asked = System.getProperty("kafka-k3s.releases", "");
-      return affectedReleases(from).stream()
-          .filter(release -> asked.isEmpty() || List.of(asked.split(",")).contains(release))
+      return SampleBundles.selectedReleases()
+          .filter(affectedReleases(from)::contains)
           .map(Arguments::of);
     }
 

@@ -3,7 +3,6 @@ package io.github.kafkak3s.provision;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 
 import io.github.kafkak3s.compiler.SampleBundles;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -34,15 +33,12 @@ class ProvisionAllReleasesTest {
   }
 
   private static Stream<DynamicContainer> casesForEachRelease(CaseFactory cases) {
-    String selected = System.getProperty("kafka-k3s.releases", "");
-    return SampleBundles.RELEASES.stream()
-        .filter(release -> selected.isEmpty() || List.of(selected.split(",")).contains(release))
-        .map(release -> {
-          try {
-            return dynamicContainer("Kafka " + release, cases.casesFor(release));
-          } catch (Exception e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    return SampleBundles.selectedReleases().map(release -> {
+      try {
+        return dynamicContainer("Kafka " + release, cases.casesFor(release));
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    });
   }
 }

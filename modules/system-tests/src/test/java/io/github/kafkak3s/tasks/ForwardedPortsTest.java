@@ -11,13 +11,16 @@ import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
+import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.secrets.PortForwardClientConfig;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.forward.Forward;
+import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
 import java.io.Reader;
@@ -50,8 +53,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a local client reaches every broker through forwarded ports. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
@@ -79,16 +80,32 @@ class ForwardedPortsTest {
   }
 
   @Tag("slow")
-  @ParameterizedTest
-  @CsvSource({"smallest, 4.3.1", "secured, 4.3.1", "secured, 4.4.0"})
-  void clientWritesToAllBrokersBeforeAndAfterRestart(String golden, String release)
-      throws Exception {
+  @Test
+  void clientWritesToAllBrokersBeforeAndAfterRestart() throws Exception {
+    assertClientReachesAllBrokers("secured", SampleBundles.RELEASE);
+  }
+
+  @Tag("all-releases")
+  @Reproduces(
+      value = {},
+      from = "4.3")
+  void forwardsSecuredListenerOnEachRelease(String release) throws Exception {
+    assertClientReachesAllBrokers("secured", release);
+  }
+
+  @Tag("all-releases")
+  @Test
+  void forwardsPlaintextListener() throws Exception {
+    assertClientReachesAllBrokers("smallest", SampleBundles.RELEASE);
+  }
+
+  private void assertClientReachesAllBrokers(String golden, String release) throws Exception {
     Cluster cluster = cluster(golden);
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     try (LocalCluster local = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jars(release),
+        TestKafkaJars.of(release),
         new LocalSettings(
             directory.resolve("pods"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
       LocalBundles.startAndAwaitReady(local);

@@ -88,7 +88,7 @@ class FormatStepTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jars("4.3.1"),
+        TestKafkaJars.of("4.3.1"),
         new LocalSettings(
             directory.resolve("run"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
       LocalBundles.startAndAwaitReady(cluster);

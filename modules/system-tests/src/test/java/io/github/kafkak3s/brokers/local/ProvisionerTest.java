@@ -49,7 +49,7 @@ class ProvisionerTest {
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
-        LocalBundles.jars("4.3.1"),
+        TestKafkaJars.of("4.3.1"),
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), true))) {
       Workload deployment =
           bundle.workloads().stream().filter(Provisioner::isRunBy).findFirst().orElseThrow();

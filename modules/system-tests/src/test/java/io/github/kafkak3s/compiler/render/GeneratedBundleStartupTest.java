@@ -101,8 +101,7 @@ class GeneratedBundleStartupTest {
    * run as a single node.
    */
   static Stream<Arguments> cases() {
-    return SampleBundles.RELEASES.stream()
-        .filter(release -> !release.equals(SampleBundles.RELEASE))
+    return SampleBundles.selectedReleases()
         .map(release ->
             Arguments.of(release.startsWith("3.") ? "dedicated-1-2" : "one-combined", release));
   }

@@ -16,16 +16,15 @@ import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
+import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that each release logs JSON using only its own libraries. The bundle also has a listener
@@ -36,13 +35,20 @@ class JsonLogTest {
   @TempDir
   Path run;
 
-  static Stream<String> releases() {
-    return SampleBundles.RELEASES.stream().filter(release -> !release.startsWith("3."));
+  @Test
+  void logsEachEventAsSingleLineJson() throws Exception {
+    assertLogsJson(SampleBundles.RELEASE);
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void logsEachEventAsSingleLineJson(String release) throws Exception {
+  @Tag("all-releases")
+  @Reproduces(
+      value = {},
+      from = "4.0")
+  void logsJsonOnEachRelease(String release) throws Exception {
+    assertLogsJson(release);
+  }
+
+  private void assertLogsJson(String release) throws Exception {
     ManifestModel bundle = LocalBundles.loadModel(
         GoldenBundles.compileToDirectory("own-certificate").resolve("kafka"));
     try (LocalCluster cluster = LocalCluster.prepare(

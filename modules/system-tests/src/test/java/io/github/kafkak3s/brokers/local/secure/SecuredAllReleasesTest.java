@@ -51,9 +51,7 @@ class SecuredAllReleasesTest {
   Path directory;
 
   static Stream<String> releases() {
-    String asked = System.getProperty("kafka-k3s.releases", "");
-    return SampleBundles.RELEASES.stream()
-        .filter(release -> asked.isEmpty() || List.of(asked.split(",")).contains(release));
+    return SampleBundles.selectedReleases();
   }
 
   @ParameterizedTest(name = "mTLS and SCRAM, Kafka {0}")
