@@ -43,6 +43,24 @@ jobs:
           RELEASE: ${{ matrix.release }}
         run: .ci/all-releases "-Dkafka-k3s.releases=$RELEASE"
 
+  maven-versions:
+    name: Integration tests on other Maven versions
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          # The last version is the default.
+          java-version: |
+            25
+            17
+          cache: maven
+      - run: tools/matrix/run
+
   sequences:
     name: Random sequences
     runs-on: ubuntu-24.04
