@@ -8,12 +8,16 @@ import static io.github.kafkak3s.tasks.ImportedTree.field;
 import static io.github.kafkak3s.tasks.ImportedTree.summaryOf;
 import static io.github.kafkak3s.tasks.ImportedTree.user;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.operations.importer.ImportResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +82,23 @@ class ImportAccessTest {
         cluster(
             "type: internal", "authorization: {type: simple, superUsers: ['" + superUser + "']}"));
     assertEquals(expected, field(tree.run(), "authentication"));
+  }
+
+  /** In a state of several ConfigMaps, an ACL can come before its user. */
+  @Test
+  void comparesAclsThatNeedSeveralConfigMaps() throws IOException {
+    StringBuilder manifests = new StringBuilder(cluster(SCRAM, SIMPLE));
+    for (int user = 0; user < 10; user++) {
+      String acls = IntStream.range(0, 100)
+          .mapToObj(topic -> WRITE.replace("threads", "t".repeat(200) + topic))
+          .collect(Collectors.joining(", "));
+      manifests.append(user("weaver-" + user, acls));
+    }
+
+    ImportResult result = tree.write("a.yaml", manifests.toString()).run();
+
+    assertTrue(result.isCompared());
+    assertFalse(summaryOf(result).contains("weaver"), summaryOf(result));
   }
 
   @Test

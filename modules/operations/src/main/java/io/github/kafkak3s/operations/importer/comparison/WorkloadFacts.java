@@ -50,11 +50,13 @@ public final class WorkloadFacts {
         && !readListeners(bundle, cluster).stream().allMatch(ListenerFacts::isAuthenticated);
     StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap"));
     Map<String, UserFacts> users = new LinkedHashMap<>();
+    // In a state of several ConfigMaps, an ACL can come before its user.
+    for (StateLine line : state.lines(StateLine.Kind.USER)) {
+      users.put(line.name(), new UserFacts(new ArrayList<>(), line.settings()));
+    }
     for (StateLine line : state.lines()) {
-      switch (line.kind()) {
-        case USER -> users.put(line.name(), new UserFacts(new ArrayList<>(), line.settings()));
-        case ALLOW, DENY -> users.get(line.name()).acls().add(readAcl(line));
-        default -> {}
+      if (line.kind() == StateLine.Kind.ALLOW || line.kind() == StateLine.Kind.DENY) {
+        users.get(line.name()).acls().add(readAcl(line));
       }
     }
     return of(bundle, cluster, bundle.provisionedTopics(), new AccessFacts(isOpen, users));
