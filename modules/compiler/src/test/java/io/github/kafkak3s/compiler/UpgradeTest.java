@@ -135,6 +135,37 @@ class UpgradeTest {
     assertPlan("with-patches", planOf(compileProject(project)));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      upgrade    | Deployment, name: kafka-provision | /spec/template/spec/containers/0/readinessProbe/exec/command | ["true"] | readinessProbe.exec.command
+      upgrade    | Job, name: kafka-provision        | /spec/template/spec/volumes/1 | {name: program, configMap: {name: other}} | volumes[program]
+      unattended | Deployment, name: kafka-provision | /spec/progressDeadlineSeconds | 5 | progressDeadlineSeconds
+      unattended | CronJob, name: kafka-prune        | /spec/jobTemplate/spec/activeDeadlineSeconds | 5 | activeDeadlineSeconds
+      """)
+  void listsPatchedFieldThatTheNewProgramChangesToo(
+      String name, String target, String path, String value, String expected) throws IOException {
+    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.LIVE_READINESS), project);
+    assertFalse(planOf(upgrade(UpgradeScope.PROGRAMS)).contains(expected));
+
+    addPatch(target, path, value);
+
+    String plan = planOf(upgrade(UpgradeScope.PROGRAMS));
+    assertTrue(plan.contains(expected), plan);
+  }
+
+  @Test
+  void listsPatchedRuleOfNewAdmissionPolicy() throws IOException {
+    writeReleasedProject(
+        new ReleasedBundle("admission-policy", Defaults.Level.IN_SYNC_READINESS), project);
+    addPatch(
+        "ValidatingAdmissionPolicy, name: kafka-k3s.kafka.kafka",
+        "/spec/validations/0/expression",
+        "'true'");
+
+    String plan = planOf(upgrade(UpgradeScope.PROGRAMS));
+    assertTrue(plan.contains("changes spec.validations"), plan);
+  }
+
   @Test
   void patchesForTheFormerJarsStillApply() throws IOException {
     writeReleasedProject(FIRST_WATCHER, project);
@@ -155,6 +186,14 @@ class UpgradeTest {
         files.get("kafka/kafka-provision-program.2-configmap.yaml").contains("team: platform"));
     assertTrue(files.get("kafka/kafka-provision-deployment.yaml").contains("defaultMode: 292"));
     assertEquals(files, filesOf(compileProject(project)));
+  }
+
+  private void addPatch(String target, String path, String value) throws IOException {
+    editKafkaYaml(
+        project,
+        text -> text
+            + "  patches: [{target: {kind: %s}, patch: [{op: replace, path: %s, value: %s}]}]\n"
+                .formatted(target, path, value));
   }
 
   private Compilation upgrade(UpgradeScope scope) {
@@ -186,7 +225,7 @@ class UpgradeTest {
 
   /** Returns the console plan of a change, which must not be a breaking change. */
   private String planOf(Compilation compilation) {
-    Planner planner = new Planner();
+    Planner planner = new Planner(compilation.files());
     Findings findings = new Findings();
     Transitions.compareBundles(
         readCommittedBundles(project), compilation.bundles(), Set.of(), findings, planner);

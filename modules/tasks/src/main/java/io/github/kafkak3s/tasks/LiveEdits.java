@@ -95,7 +95,7 @@ final class LiveEdits {
   }
 
   private void printPlan(CompileStep next, Compilation compilation) {
-    Planner planner = new Planner();
+    Planner planner = new Planner(compilation.files());
     // The transition rules protect deployed clusters, so generate and check report them.
     next.reportBreakingChanges(next.committed(), compilation, Set.of(), new Findings(), planner);
     List<Plan> plans = new ArrayList<>();

@@ -63,7 +63,7 @@ final class PlanStep {
    */
   BundleChanges compareAndPrint(
       DeployedBundles deployed, Compilation compilation, Set<String> accepted, Findings findings) {
-    Planner planner = new Planner();
+    Planner planner = new Planner(compilation.files());
     BundleChanges changes =
         step.reportBreakingChanges(deployed.bundles(), compilation, accepted, findings, planner);
     ManualSteps steps = new ManualSteps(step, compilation, changes);

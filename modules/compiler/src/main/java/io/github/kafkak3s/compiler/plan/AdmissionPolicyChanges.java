@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Describes a new or reverted version of the generated admission policy. */
@@ -22,14 +23,16 @@ final class AdmissionPolicyChanges {
 
   private AdmissionPolicyChanges() {}
 
-  /**
-   * Replaces the changed fields with one effect, if the object is a policy whose version changes.
-   */
-  static List<Detail> summarize(K8sObject was, K8sObject now, List<Detail> fields) {
+  static boolean dependsOnVersion(String field) {
+    return VERSIONED_FIELD.matcher(field).matches();
+  }
+
+  /** Returns the gained or lost protections, if the object is a policy whose version changes. */
+  static Optional<Detail> describeVersion(K8sObject was, K8sObject now) {
     if (!now.hasKind(AdmissionPolicyRenderer.POLICY_KIND)
         || !now.name().startsWith("kafka-k3s.")
         || versionOf(was) == versionOf(now)) {
-      return fields;
+      return Optional.empty();
     }
     List<String> effects = new ArrayList<>();
     PROTECTIONS.forEach((since, text) -> {
@@ -39,10 +42,7 @@ final class AdmissionPolicyChanges {
         effects.add((hasIt ? "now " : "no longer ") + text);
       }
     });
-    List<Detail> details = new ArrayList<>(fields);
-    details.removeIf(detail -> VERSIONED_FIELD.matcher(detail.property()).matches());
-    details.add(0, Detail.of("version", String.join(", and ", effects)));
-    return details;
+    return Optional.of(Detail.of("version", String.join(", and ", effects)));
   }
 
   private static AdmissionPolicyVersion versionOf(K8sObject policy) {

@@ -13,12 +13,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Lists the changes of Kubernetes objects that no other section of the plan describes. */
+/**
+ * Lists the changes of Kubernetes objects that no other section of the plan describes.
+ *
+ * @param patchedNames the names of the objects that kafka.yaml patches. Their fields are listed
+ *     even if a new program or admission policy changes them too
+ */
 record ObjectChanges(
-    IndexedBundle before, IndexedBundle after, List<ProgramReplacement> replacements) {
-  ObjectChanges(IndexedBundle before, IndexedBundle after) {
-    this(before, after, new ProgramChanges(before, after).replacements());
+    IndexedBundle before,
+    IndexedBundle after,
+    Set<String> patchedNames,
+    List<ProgramReplacement> replacements) {
+  ObjectChanges(IndexedBundle before, IndexedBundle after, Set<String> patchedNames) {
+    this(before, after, patchedNames, new ProgramChanges(before, after).replacements());
   }
 
   List<Change> list() {
@@ -39,10 +48,13 @@ record ObjectChanges(
     Map<String, K8sObject> objects = new HashMap<>();
     bundle
         .objects()
-        .forEach((id, object) -> objects.put(
-            replacementOf(object).isPresent() ? id.replaceFirst("-[0-9a-f]{10}$", "") : id,
-            object));
+        .forEach((id, object) ->
+            objects.put(replacementOf(object).isPresent() ? withoutHash(id) : id, object));
     return objects;
+  }
+
+  private static String withoutHash(String name) {
+    return name.replaceFirst("-[0-9a-f]{10}$", "");
   }
 
   private Optional<ProgramReplacement> replacementOf(K8sObject object) {
@@ -80,15 +92,23 @@ record ObjectChanges(
   private List<Detail> changedFields(K8sObject was, K8sObject now) {
     List<Detail> details = new ArrayList<>(FieldDifferences.between(was, now));
     details.removeIf(detail -> isDescribedElsewhere(now, detail));
-    replacementOf(now)
-        .ifPresent(replacement ->
-            details.removeIf(detail -> replacement.explains(detail.property(), was, now)));
+
     if (now.hasKind("PrometheusRule")) {
       details.replaceAll(detail -> detail.property().startsWith("spec.groups")
           ? detail.describedAs("changes its alerts")
           : detail);
     }
-    return AdmissionPolicyChanges.summarize(was, now, details);
+    Optional<Detail> newPolicy = AdmissionPolicyChanges.describeVersion(was, now);
+    if (!patchedNames.contains(withoutHash(now.name()))) {
+      replacementOf(now)
+          .ifPresent(replacement ->
+              details.removeIf(detail -> replacement.explains(detail.property(), was, now)));
+      if (newPolicy.isPresent()) {
+        details.removeIf(detail -> AdmissionPolicyChanges.dependsOnVersion(detail.property()));
+      }
+    }
+    newPolicy.ifPresent(effect -> details.add(0, effect));
+    return details;
   }
 
   private boolean isDescribedElsewhere(K8sObject object, Detail detail) {

@@ -3,10 +3,12 @@ package io.github.kafkak3s.compiler.plan;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.transition.ComparisonListener;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +20,15 @@ import java.util.stream.Stream;
 /** Collects the changes of each bundle while {@code Transitions} compares the bundles. */
 public final class Planner implements ComparisonListener {
   private final Map<String, List<Change>> changesByDirectory = new TreeMap<>();
+  private final Map<String, Set<String>> patchedNames = new HashMap<>();
+
+  /** Creates a planner for bundles without patches. */
+  public Planner() {}
+
+  /** Creates a planner for the bundles that were compiled from the given files, by directory. */
+  public Planner(Map<String, KafkaFile> files) {
+    files.forEach((directory, file) -> patchedNames.put(directory, file.spec().patchedNames()));
+  }
 
   /** Returns the changes by bundle directory. A bundle whose files are unchanged has no entry. */
   public Map<String, List<Change>> changesByDirectory() {
@@ -52,7 +63,7 @@ public final class Planner implements ComparisonListener {
     List<Change> changes = new ArrayList<>(compareContents(before, after));
     changes.addAll(new ClusterChanges(before, after, acceptedRuleIds).list());
     changes.addAll(new NodeChanges(before, after).list());
-    new ObjectChanges(before, after)
+    new ObjectChanges(before, after, patchedNames.getOrDefault(directory, Set.of()))
         .list().stream().map(new RemovedVolumes(before)::classify).forEach(changes::add);
     add(directory, changes);
   }

@@ -4,6 +4,8 @@ import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The {@code spec} section of kafka.yaml. */
 public final class KafkaSpec extends SpecSection<KafkaSpec> {
@@ -258,6 +260,13 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
     return value(NODE_POOLS).values().stream()
         .flatMap(pool -> pool.value().value(PoolSpec.STORAGE).find(StorageSpec.LOG_DIR).stream())
         .findFirst();
+  }
+
+  /** Returns the names of the objects that patches target, without any hash suffix. */
+  public Set<String> patchedNames() {
+    return value(PATCHES).stream()
+        .map(patch -> patch.value().value(PatchSpec.TARGET).value(PatchSpec.Target.NAME))
+        .collect(Collectors.toSet());
   }
 
   /** The {@code namespace} section, which controls whether the Namespace object is generated. */

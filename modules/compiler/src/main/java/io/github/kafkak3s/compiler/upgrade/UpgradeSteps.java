@@ -6,7 +6,6 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
-import io.github.kafkak3s.compiler.spec.PatchSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +57,7 @@ public record UpgradeSteps(Cluster cluster) {
   }
 
   private boolean patchesProvisioner() {
-    return cluster.spec().value(KafkaSpec.PATCHES).stream()
-        .map(patch -> patch.value().value(PatchSpec.TARGET).value(PatchSpec.Target.NAME))
-        .anyMatch(ProvisionRenderer.deploymentName(cluster)::equals);
+    return cluster.spec().patchedNames().contains(ProvisionRenderer.deploymentName(cluster));
   }
 
   private List<String> backupSteps(ProgramVersion version) {
