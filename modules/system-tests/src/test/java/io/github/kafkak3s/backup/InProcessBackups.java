@@ -28,7 +28,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,17 +70,8 @@ final class InProcessBackups implements AutoCloseable {
   InProcessBackups() throws Exception {
     assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
     nodes = BareNodes.of(SampleBundles.RELEASE);
-    restic = writeResticScript(nodes.workingDirectory());
+    restic = ResticScript.write(nodes.workingDirectory());
     admin = Admin.create(clientConfig());
-  }
-
-  /** Writes a script that sets restic's password, since a JVM cannot change its own environment. */
-  static Path writeResticScript(Path directory) throws IOException {
-    Path script = Files.writeString(
-        directory.resolve("restic"),
-        "#!/bin/sh\nRESTIC_PASSWORD=" + BackupCluster.PASSWORD + " exec '"
-            + BackupCluster.findRestic().orElseThrow() + "' --no-cache \"$@\"\n");
-    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
   }
 
   void startBrokers(int count) throws Exception {

@@ -50,7 +50,7 @@ class MaintenanceTest {
     assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
     PropertyTree tree =
         PropertyTree.parse("cluster=test/kafka\nkeepHours=24\nverifyDays=2\nbroker/kafka-0=true");
-    tree.put("restic", InProcessBackups.writeResticScript(directory));
+    tree.put("restic", ResticScript.write(directory));
     tree.put("repository", directory.resolve("repository"));
     settings = new Settings(tree, Map.of());
     Report report = new Report(directory.resolve("report"), "", new PrintStream(log, true, UTF_8));

@@ -3,6 +3,7 @@ package io.github.kafkak3s.sequences;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.backup.EmptyRepository;
 import io.github.kafkak3s.brokers.local.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.github.kafkak3s.sequences;
+package io.github.kafkak3s.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,14 +25,14 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
  * Writes an empty restic repository whose key is cheap to derive. {@code restic init} calibrates
  * scrypt so that every later command takes half a second of CPU time, and has no option for less.
  */
-final class EmptyRepository {
-  static final String PASSWORD = "correct";
+public final class EmptyRepository {
+  public static final String PASSWORD = BackupCluster.PASSWORD;
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private EmptyRepository() {}
 
-  static void write(Path directory) throws IOException, GeneralSecurityException {
+  public static void write(Path directory) throws IOException, GeneralSecurityException {
     for (String name : List.of("data", "index", "keys", "locks", "snapshots")) {
       Files.createDirectories(directory.resolve(name));
     }
