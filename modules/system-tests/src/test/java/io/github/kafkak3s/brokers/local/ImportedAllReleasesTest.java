@@ -8,7 +8,9 @@ import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.UserRules;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
@@ -69,7 +71,11 @@ class ImportedAllReleasesTest {
     Path file = CaseFiles.groupDirectory("import").resolve(name);
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(file.getParent(), file, findings);
-    assertEquals(List.of(), findings.sorted());
+    // The manifests of an imported cluster can have ACLs for topics that they do not declare.
+    List<Finding> unexpected = findings.sorted().stream()
+        .filter(finding -> !finding.rule().equals(UserRules.MISSING_TOPIC))
+        .toList();
+    assertEquals(List.of(), unexpected);
     Bundle bundle = compilation.orElseThrow().bundles().get(0);
     CaseFiles.replaceContents(directory.resolve("deploy"), bundle.files());
     ManifestModel observed = LocalBundles.loadModel(directory.resolve("deploy"));
