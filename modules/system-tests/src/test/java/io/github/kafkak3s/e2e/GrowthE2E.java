@@ -6,15 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.File;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -73,7 +70,7 @@ class GrowthE2E {
         "a Java producer with transactions through forward", ExpectedRestarts.none(), () -> {
           try (Command forward = testCluster
               .project()
-              .startMvn("forward", "-Dkafka-k3s.forward.port=" + findFreePortRange())) {
+              .startMvn("forward", "-Dkafka-k3s.forward.port=" + FreePorts.reserve())) {
             Wait.until(
                 "forward is ready",
                 () -> forward.output().contains("Clients can connect with ") || !forward.isAlive());
@@ -146,21 +143,5 @@ class GrowthE2E {
   private static String runRunbookCommands(String block) {
     String own = block.replace("-n kafka ", "-n " + testCluster.namespace().name() + " ");
     return testCluster.project().sh("set -e\n" + own).outputOrFail();
-  }
-
-  /** Returns the first of three consecutive free ports, below the ephemeral port range. */
-  private static int findFreePortRange() {
-    return IntStream.iterate(19_092, port -> port + 3)
-        .filter(port -> IntStream.range(port, port + 3).allMatch(GrowthE2E::isFree))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

@@ -20,6 +20,7 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.secrets.PortForwardClientConfig;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.forward.Forward;
+import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;
@@ -109,7 +110,7 @@ class ForwardedPortsTest {
         new LocalSettings(
             directory.resolve("pods"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
       LocalBundles.startAndAwaitReady(local);
-      int port = findFreeBasePort();
+      int port = FreePorts.reserve();
       Path options = writeClientProperties(cluster, local, port);
       try (PortForwardProcess ports = startPortForwarding(local, cluster, release, port)) {
         assertTrue(ports.awaitFirstConnection(), output::toString);
@@ -143,7 +144,7 @@ class ForwardedPortsTest {
     Path none = Files.createFile(directory.resolve("tls.properties"));
     List<Path> classes = proxyClassPath("4.3.1");
     List<String> missing = List.of(directory.resolve("kubectl").toString());
-    int port = findFreeBasePort();
+    int port = FreePorts.reserve();
     try (PortForwardProcess ports =
         PortForwardProcess.start(classes, none, port, cluster("smallest"), missing, output::add)) {
       assertFalse(ports.awaitFirstConnection());
@@ -262,13 +263,6 @@ class ForwardedPortsTest {
         }
       }
       return List.copyOf(texts);
-    }
-  }
-
-  /** Returns a free port to use as the first of several consecutive ports. */
-  private static int findFreeBasePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return Math.min(free.getLocalPort(), 60_000);
     }
   }
 

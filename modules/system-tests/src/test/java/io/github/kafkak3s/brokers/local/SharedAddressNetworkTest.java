@@ -10,6 +10,7 @@ import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kafka.Voter;
+import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
@@ -60,15 +60,6 @@ class SharedAddressNetworkTest {
             Optional.empty(),
             false,
             Optional.of(new FixedPorts(host, port))));
-  }
-
-  /** Returns the first of 20 consecutive free ports. */
-  private static int findFreePortRange() {
-    return IntStream.iterate(12_000 + (int) (ProcessHandle.current().pid() % 300) * 20, p -> p + 20)
-        .filter(first -> IntStream.range(first, first + 20)
-            .allMatch(port -> LoopbackAddresses.canBind("127.0.0.1", port)))
-        .findFirst()
-        .orElseThrow();
   }
 
   private Map<String, String> readServerProperties(String pod) throws Exception {
@@ -133,7 +124,7 @@ class SharedAddressNetworkTest {
 
   @Test
   void assignsFixedPortsConsecutively() throws Exception {
-    int port = findFreePortRange();
+    int port = FreePorts.reserve();
     try (LocalCluster cluster =
         prepareClusterOnFixedPorts(directory, "outside", "localhost", port)) {
       Map<String, String> servers = new LinkedHashMap<>();
@@ -148,7 +139,7 @@ class SharedAddressNetworkTest {
 
   @Test
   void reportsUnavailablePortAndLikelyOwner(@TempDir Path other) throws Exception {
-    int port = findFreePortRange();
+    int port = FreePorts.reserve();
     try (ServerSocket container =
         LoopbackAddresses.tryBind("127.0.0.1", port + 1).orElseThrow()) {
       assertEquals(
@@ -186,7 +177,7 @@ class SharedAddressNetworkTest {
 
   @Test
   void reusesFixedPortAcrossRuns() throws Exception {
-    int port = findFreePortRange();
+    int port = FreePorts.reserve();
     for (int run = 0; run < 2; run++) {
       try (LocalCluster cluster =
           prepareClusterOnFixedPorts(directory, "single", "localhost", port)) {

@@ -6,6 +6,7 @@ import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.Container;
@@ -13,8 +14,6 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,9 +49,7 @@ final class MirrorPod {
     this.deployment = manifests.workloads().get(0);
     this.container = deployment.containers().get(0);
     this.root = machine.directory().resolve("mirror");
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      this.jmxPort = free.getLocalPort();
-    }
+    this.jmxPort = FreePorts.reserve();
     Files.createDirectories(root.resolve("tmp"));
     writeToolStubs();
   }
