@@ -3,11 +3,15 @@ package io.github.kafkak3s.brokers.rehearse;
 import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.brokers.local.PodHandle;
+import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -33,6 +37,13 @@ final class Outage {
   private final long begin;
   private final CompletableFuture<List<List<String>>> probe;
   private final Map<Capability, Long> held = new EnumMap<>(Capability.class);
+
+  /**
+   * The brokers that have been ready during the outage and have not stopped since. A broker that
+   * loses the quorum is no longer ready, but clients can still send requests to it.
+   */
+  private final Set<PodHandle> reachableBrokers = new HashSet<>();
+
   private List<String> unwritten = List.of();
   private List<String> unread = List.of();
   private boolean wereAllBrokersDown;
@@ -53,6 +64,7 @@ final class Outage {
     this.begin = context.now();
     this.end = begin;
     this.probe = context.send(PROBE_TIMEOUT_MILLIS, "control", "drill-probe-" + begin);
+    updateReachableBrokers();
   }
 
   List<String> downPods() {
@@ -62,7 +74,8 @@ final class Outage {
   /** Updates the observations from the clients' latest progress. */
   void poll() {
     end = context.now();
-    wereAllBrokersDown |= context.brokers().stream().noneMatch(context.supervisor()::isReady);
+    updateReachableBrokers();
+    wereAllBrokersDown |= reachableBrokers.isEmpty();
     unwritten = context.ledger().partitionsNotWrittenSince(begin);
     unread = context.ledger().partitionsNotReadSince(begin);
     if (unwritten.isEmpty()) {
@@ -73,6 +86,16 @@ final class Outage {
     }
     if (probe.isDone() && !probe.isCompletedExceptionally()) {
       held.putIfAbsent(Capability.CONTROL, end);
+    }
+  }
+
+  private void updateReachableBrokers() {
+    for (PodHandle broker : context.brokers()) {
+      if (context.supervisor().isReady(broker)) {
+        reachableBrokers.add(broker);
+      } else if (broker.state() == State.DOWN) {
+        reachableBrokers.remove(broker);
+      }
     }
   }
 
