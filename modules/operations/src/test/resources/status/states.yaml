@@ -737,6 +737,13 @@ log: |
   java.io.UncheckedIOException: Error while reading the Quorum status from the file /var/lib/kafka/data/kraft/__cluster_metadata-0/quorum-state
   Caused by: java.io.EOFException: File ended prematurely.
 ---
+state: new node restarted before the quorum became dynamic
+at: [kafka-1]
+kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error}}}
+log: |
+  [2026-12-28 23:50:01,052] ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.IllegalStateException: Expected to be Follower, but the current state is UnattachedState(epoch=1, leaderId=OptionalInt[0], votedKey=Optional.empty, voters=[], electionTimeoutMs=1278, highWatermark=Optional.empty)
+---
 state: unknown error at startup
 at: [kafka-1]
 kafka: {restartCount: 14, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error}}}

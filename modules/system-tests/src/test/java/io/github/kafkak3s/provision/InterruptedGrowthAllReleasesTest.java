@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
+import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Kills a Kafka node and the provisioner at each stage of scaling from one node to three, while
@@ -47,28 +49,67 @@ class InterruptedGrowthAllReleasesTest {
     scaleUpWhileKilling("kafka-2", release);
   }
 
+  /**
+   * Reproduces a Kafka bug. A node that has followed a static quorum without a voter list remembers
+   * the leader's ID, but not its address. After a restart, it exits on the leader's first response.
+   */
+  @Test
+  void nodeThatRestartsBeforeQuorumIsDynamicJoinsAfterLeaderRestarts() throws Exception {
+    String release = SampleBundles.RELEASE;
+    String three = yaml(release, 3);
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, yaml(release, 1), three)) {
+      cluster.formatAndStartAll();
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      client.createTopic("old", 1, 1);
+      client.produce("old", 100);
+      cluster.switchKafkaYaml(three);
+      cluster.startNewPods(List.of("kafka-1"));
+      BareNode added =
+          cluster.node("kafka-1").awaitLog("Unable to register the broker").kill();
+
+      CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
+      for (int restart = 0; restart < 3; restart++) {
+        BareNode.ProcessResult exit = added.start().awaitExit();
+        assertTrue(exit.failedWith("Expected to be Follower"), exit::toString);
+      }
+
+      cluster.node("kafka-0").stop().start();
+      added.start();
+      client.awaitQuorum(2, 2);
+      cluster.startNewPods(List.of("kafka-2"));
+      program.join();
+      assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
+      assertEquals(100, client.consume("old", "readers", 100));
+    }
+  }
+
+  /** Uses small fetches, because a throttle does not limit the first fetch after a restart. */
+  private static String yaml(String release, int nodes) {
+    return GrowthAllReleasesTest.yaml(release, nodes)
+        + "  config: {replica.fetch.max.bytes: 16384}\n";
+  }
+
   private static void scaleUpWhileKilling(String victim, String release) throws Exception {
-    String three = GrowthAllReleasesTest.yaml(release, 3);
-    try (GeneratedCluster cluster =
-        GeneratedCluster.forScaleUp(release, GrowthAllReleasesTest.yaml(release, 1), three)) {
+    String three = yaml(release, 3);
+    String firstAdded = victim.equals("kafka-2") ? "kafka-2" : "kafka-1";
+    String lastAdded = victim.equals("kafka-2") ? "kafka-1" : "kafka-2";
+    try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, yaml(release, 1), three)) {
       cluster.formatAndStartAll();
       LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
       client.createTopic("old", 12, 1, "leader.replication.throttled.replicas=*");
       client.produce("old", OLD_RECORDS);
-      client.setBrokerConfig(0, THROTTLE_RATE_CONFIG, "20000");
+      client.setBrokerConfig(0, THROTTLE_RATE_CONFIG, "5000");
       LiveTraffic traffic = cluster.startTraffic("live", cluster.plaintextClientConfig(9092));
 
       cluster.switchKafkaYaml(three);
-      cluster.startNewPods(List.of("kafka-1", "kafka-2"));
-      killAndRestartNodeAndProvisioner("before the new controllers vote", victim, cluster, traffic);
+      cluster.startNewPods(List.of(firstAdded));
+      killAndRestartNodeAndProvisioner("while a new node starts", victim, cluster, traffic);
 
       // Delay the third pod, so the quorum has two voters and needs both.
-      BareNode late =
-          cluster.node(victim.equals("kafka-2") ? "kafka-1" : "kafka-2").kill();
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
       client.awaitQuorum(2, 2);
       killAndRestartNodeAndProvisioner("while two controllers vote", victim, cluster, traffic);
-      late.start();
+      cluster.startNewPods(List.of(lastAdded));
       client.awaitQuorum(3, 3);
 
       while (client.partitions("old").stream().noneMatch(old -> old.replicas().size() == 3)) {

@@ -227,6 +227,7 @@ class DataSafetyTest {
         CLUSTER_ID is required
         Path DIR does not exist
         error when initializing the VerificationKeyResolver
+        Expected to be Follower, but the current state is UnattachedState(voters=[])
         Failed to acquire lock on file .lock in DIR
         Cannot assign requested address
         Address already in use

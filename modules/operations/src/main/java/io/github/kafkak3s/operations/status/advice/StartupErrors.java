@@ -62,6 +62,13 @@ final class StartupErrors {
               .withHelp("start the OAuth provider whose URL is in"
                   + " sasl.oauthbearer.jwks.endpoint.url. The pods then start by themselves")),
       KnownError.of(
+          "Expected to be Follower, but the current state is Unattached.*voters=\\[\\]",
+          (error, match) -> Problem.error(
+                  "A new Kafka node restarted before the quorum became dynamic. Because of a"
+                      + " Kafka bug, it cannot follow the current quorum leader")
+              .withHelp("trigger a leader election by following docs/scaling.md,"
+                  + " \"If a new node keeps crashing\"")),
+      KnownError.of(
           "Failed to acquire lock",
           (error, match) -> Problem.error("Another Kafka process uses the same log directory")
               .withHelp(
