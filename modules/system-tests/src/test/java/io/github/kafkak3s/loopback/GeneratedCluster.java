@@ -89,13 +89,6 @@ public final class GeneratedCluster implements AutoCloseable {
   private Cluster cluster;
   private Bundle bundle;
   private LoopbackClient client;
-
-  /**
-   * Whether listeners bind to the pod's host name instead of its IP address. A controller without
-   * an advertised listener then registers that host name.
-   */
-  private boolean bindsNames;
-
   private volatile Process provisioning;
   private int logs;
 
@@ -149,7 +142,6 @@ public final class GeneratedCluster implements AutoCloseable {
   public static GeneratedCluster forScaleUp(String release, String kafkaYaml, String finalKafkaYaml)
       throws Exception {
     GeneratedCluster made = new GeneratedCluster(release, finalKafkaYaml, List.of());
-    made.bindsNames = true;
     try {
       made.compile(kafkaYaml, Optional.empty());
       made.configureNodesFromBundle();
@@ -258,8 +250,9 @@ public final class GeneratedCluster implements AutoCloseable {
   private PropertiesLines localServerConfig(ClusterNode node) throws IOException {
     String pod = node.podName();
     String disks = volumeDirectory(pod).getParent() + "/";
+    // A controller advertises the host that it binds to, which must be a name in its certificate.
     String text = Files.readString(mountedPath("k3s/" + pod + ".properties"))
-        .replace("://:", "://" + (bindsNames ? node.host() : address(pod)) + ":")
+        .replace("://:", "://" + node.host() + ":")
         .replace(DATA_DIRECTORY, disks);
     PropertiesLines options = new PropertiesLines(text.lines().toList());
     for (String small : BareNodes.FAST_TEST_SETTINGS) {

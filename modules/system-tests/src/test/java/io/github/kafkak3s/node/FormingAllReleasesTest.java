@@ -195,8 +195,10 @@ public class FormingAllReleasesTest {
     try (GeneratedCluster cluster = GeneratedCluster.of(release, yaml(release, 3))) {
       List<InitContainer> inits = new ArrayList<>();
       for (String pod : THREE_PODS) {
+        if (!inits.isEmpty()) {
+          inits.get(inits.size() - 1).awaitLastLine("waits until all controllers answer");
+        }
         inits.add(cluster.startInitContainer(pod));
-        Thread.sleep(5_000);
       }
       inits.get(1).awaitLastLine("formats its disk: all controllers have empty disks");
       inits.get(1).kill();

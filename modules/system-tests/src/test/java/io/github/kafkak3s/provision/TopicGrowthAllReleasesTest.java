@@ -1,6 +1,7 @@
 package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.loopback.BareNode;
@@ -9,6 +10,7 @@ import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.Reproduces;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,13 +66,17 @@ class TopicGrowthAllReleasesTest {
         client.produce("large", RECORDS);
         client.produce("small", 1);
         assertEquals(1, replicationFactorOf(client, "small"));
+        // Only kafka-0 has room for another replica of the large topic.
+        Set<Integer> allowed = new HashSet<>(client.partitions("large").get(0).replicas());
+        allowed.add(0);
 
         cluster.switchKafkaYaml(yaml(release, 3));
         CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
         while (replicationFactorOf(client, "small") < 3) {
           Thread.sleep(100);
         }
-        assertEquals(1, replicationFactorOf(client, "large"));
+        Set<Integer> replicas = client.partitions("large").get(0).replicas();
+        assertTrue(allowed.containsAll(replicas), () -> replicas + " is not within " + allowed);
         mountTmpfs(disks, "remount,size=512m");
         program.join();
         assertEquals(Set.of(0, 1, 2), client.partitions("large").get(0).inSync());

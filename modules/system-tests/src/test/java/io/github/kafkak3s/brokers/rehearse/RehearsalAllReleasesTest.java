@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.GoodBundles;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalSettings;
@@ -39,6 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RehearsalAllReleasesTest {
   /** The tested Kafka release closest to the images in the hand-written bundles. */
   private static final String HAND_WRITTEN_RELEASE = "4.0.2";
+
+  // The model assumes a default replication factor of 1 only if topics are created with it.
+  private static final String AUTO_CREATE_OFF = "auto.create.topics.enable=false";
+  private static final String AUTO_CREATE_ON = "auto.create.topics.enable=true";
 
   @TempDir
   Path directory;
@@ -213,6 +218,8 @@ class RehearsalAllReleasesTest {
             release,
             "default.replication.factor=3",
             "default.replication.factor=1",
+            AUTO_CREATE_OFF,
+            AUTO_CREATE_ON,
             "min.insync.replicas=2",
             "min.insync.replicas=1",
             "    bootstrap=true",
@@ -290,6 +297,8 @@ class RehearsalAllReleasesTest {
             release,
             "default.replication.factor=3",
             "default.replication.factor=1",
+            AUTO_CREATE_OFF,
+            AUTO_CREATE_ON,
             "min.insync.replicas=2",
             "min.insync.replicas=1"),
         release,
@@ -379,8 +388,9 @@ class RehearsalAllReleasesTest {
 
   @Reproduces(value = "KK2116", from = "4.3")
   void formattingEmptyVotersErasesCluster(String release) throws Exception {
+    // Unlike a generated bundle, this bundle lets the image format every empty disk.
     Rehearsal rehearsal = rehearse(
-        editedBundle("three-combined", release),
+        LocalBundles.loadHandWritten("environment"),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
     assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> describe(rehearsal));
@@ -400,7 +410,7 @@ class RehearsalAllReleasesTest {
     assertTrue(
         disks.details().stream()
             .anyMatch(line -> line.contains("kafka-0 does not start")
-                && line.contains("kafka-0 is a controller with an empty disk")),
+                && line.contains("kafka-0 has an empty disk, and waits")),
         () -> describe(rehearsal));
     assertEquals(0, rehearsal.traffic().lost());
   }
@@ -453,13 +463,14 @@ class RehearsalAllReleasesTest {
 
   @Test
   void singleReplicaFromStartScriptIsUnavailableDuringRollingUpdate() throws Exception {
+    ManifestModel bundle = LocalBundles.loadWithChange(
+        GoodBundles.readFiles("script"),
+        Path.of("target", "test-bundles", "foreign-script").toAbsolutePath(),
+        text -> text.replace("default.replication.factor=3", "default.replication.factor=1")
+            .replace("min.insync.replicas=2", "min.insync.replicas=1")
+            .replace(AUTO_CREATE_OFF, AUTO_CREATE_ON));
     Rehearsal rehearsal = rehearse(
-        editedHandWrittenBundle(
-            "script",
-            "default.replication.factor=3\n    min.insync.replicas=2",
-            "default.replication.factor=1\n    min.insync.replicas=1"),
-        HAND_WRITTEN_RELEASE,
-        EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
+        bundle, HAND_WRITTEN_RELEASE, EnumSet.of(Step.FORM, Step.TOPICS, Step.ROLL, Step.VERIFY));
     assertStepFails(rehearsal, Step.ROLL, "writes stopped while");
     assertPromiseBrokenAsPredicted(rehearsal, Capability.READS, "a rolling update");
   }

@@ -78,7 +78,7 @@ class MigrationAllReleasesTest {
         .replace("  extraManifests: [apps/mirror.yaml]\n", "    audit: {superUser: true}\n");
     // At first, omit the topic's max.message.bytes on the target cluster, so that MirrorMaker
     // stalls on a large record.
-    String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4194304}", "");
+    String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4Mi}", "");
     assertNotEquals(kafkaYaml, tooStrict);
     try (GeneratedCluster old = GeneratedCluster.of(SampleBundles.RELEASE, SOURCE_KAFKA_YAML);
         GeneratedCluster fresh = GeneratedCluster.of(SampleBundles.RELEASE, tooStrict)) {

@@ -7,8 +7,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.core.yaml.YamlWriter;
+import io.github.kafkak3s.loopback.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -53,8 +53,20 @@ final class MonitoringFixture implements AutoCloseable {
 
   private static final String PROMETHEUS_CONFIG = """
       global: {scrape_interval: 2s, evaluation_interval: 2s}
-      rule_files: [alerts.yaml]
+      rule_files: [alerts.yaml, history.yaml]
       scrape_configs: [{job_name: kafka, static_configs: [{targets: ["127.0.0.1:%d"]}]}]
+      """;
+
+  /**
+   * Simulates the series of an earlier exporter pod, which saw the certificate with 90 days left.
+   * The certificate alert estimates the lifetime from that history.
+   */
+  private static final String CERTIFICATE_HISTORY = """
+      groups:
+        - name: history
+          rules:
+            - record: tlscheck_time_left
+              expr: group by (kafka_cluster) (kafka_brokers) * 90 * 86400
       """;
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -63,8 +75,8 @@ final class MonitoringFixture implements AutoCloseable {
   private final List<String> fired = new ArrayList<>();
   private String cause;
   private long begin;
-  private final int exporterPort = freePort();
-  private final int prometheusPort = freePort();
+  private final int exporterPort = FreePorts.reserve();
+  private final int prometheusPort = FreePorts.reserve();
 
   /**
    * Starts the exporter and Prometheus, configured from the bundle's Deployment and PrometheusRule.
@@ -110,6 +122,7 @@ final class MonitoringFixture implements AutoCloseable {
         DURATION_IN_MINUTES
             .matcher(alerts)
             .replaceAll(found -> SECONDS_PER_MINUTE * Integer.parseInt(found.group(1)) + "s"));
+    Files.writeString(directory.resolve("history.yaml"), CERTIFICATE_HISTORY);
     Files.writeString(
         directory.resolve("prometheus.yaml"), PROMETHEUS_CONFIG.formatted(exporterPort));
     prometheus = startProcess(
@@ -139,12 +152,6 @@ final class MonitoringFixture implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(environment);
     return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Returns the exporter's version string, such as {@code otelcol-contrib version 0.146.0}. */

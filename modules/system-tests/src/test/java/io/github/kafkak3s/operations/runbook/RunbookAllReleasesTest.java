@@ -140,11 +140,14 @@ public class RunbookAllReleasesTest {
       createTopicAndProduce(client, "orders", 100);
       LoopbackKubectl kubectl = new LoopbackKubectl(nodes.machine());
       Runbook upgrades = Runbook.of(UPGRADE_RUNBOOK);
-      kubectl.run(upgrades.findBlock(
-          "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
+      String upgrade = upgrades.findBlock(
+          "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release));
+      // Voters report their supported versions some seconds after they start.
+      retryOnError(kubectl, upgrade, "not all of the voters support it");
       assertEquals("1", finalizedFeatureLevel(kubectl, "kraft.version"));
 
-      three.get(2).kill().wipeDisk().format().startAndAwaitClientPort();
+      // Let a leader resign, because an empty node exits while the others still follow its ID.
+      three.get(2).stop().wipeDisk().format().startAndAwaitClientPort();
       awaitFullIsr(kubectl);
       String twice = describeQuorum(kubectl);
       assertTrue(twice.contains("Observer"), twice);
@@ -167,8 +170,13 @@ public class RunbookAllReleasesTest {
 
   /** Retries a command while the controllers elect a leader, as the runbook instructs. */
   static String runWithRetries(LoopbackKubectl kubectl, String command) throws Exception {
+    return retryOnError(kubectl, command, "NotLeaderOrFollowerException");
+  }
+
+  private static String retryOnError(LoopbackKubectl kubectl, String command, String error)
+      throws Exception {
     BareNode.ProcessResult ended = kubectl.tryRun(command);
-    for (int i = 0; i < 10 && ended.output().contains("NotLeaderOrFollowerException"); i++) {
+    for (int i = 0; i < 10 && ended.output().contains(error); i++) {
       Thread.sleep(2_000);
       ended = kubectl.tryRun(command);
     }
