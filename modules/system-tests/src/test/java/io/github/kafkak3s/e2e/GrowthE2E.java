@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.brokers.local.FreePorts;
 import io.github.kafkak3s.brokers.local.LocalBundles;
-import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.File;
 import java.nio.file.Path;

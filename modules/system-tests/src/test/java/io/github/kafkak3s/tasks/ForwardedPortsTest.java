@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.brokers.local.FreePorts;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
@@ -20,7 +21,6 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.secrets.PortForwardClientConfig;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.forward.Forward;
-import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.io.IOException;

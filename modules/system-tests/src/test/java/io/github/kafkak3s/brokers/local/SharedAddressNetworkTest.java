@@ -10,7 +10,6 @@ import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kafka.Voter;
-import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.net.ServerSocket;
 import java.nio.file.Files;

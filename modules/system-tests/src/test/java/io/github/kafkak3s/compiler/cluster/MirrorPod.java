@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
+import io.github.kafkak3s.brokers.local.FreePorts;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.loopback.FreePorts;
 import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.Container;

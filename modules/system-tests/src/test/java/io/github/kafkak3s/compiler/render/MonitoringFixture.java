@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.brokers.local.FreePorts;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
 import io.github.kafkak3s.compiler.Manifest;
@@ -7,7 +8,6 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.core.yaml.YamlWriter;
-import io.github.kafkak3s.loopback.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

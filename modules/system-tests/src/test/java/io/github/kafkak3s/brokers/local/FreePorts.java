@@ -1,10 +1,9 @@
-package io.github.kafkak3s.loopback;
+package io.github.kafkak3s.brokers.local;
 
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -12,6 +11,7 @@ import java.util.stream.IntStream;
  * ephemeral range, so no outgoing connection can take them in the meantime.
  */
 public final class FreePorts {
+  private static final String ADDRESS = "127.0.0.1";
   private static final int FIRST_PORT = 12_000;
   private static final int END_PORT = 19_000;
   private static final int BLOCK_SIZE = 20;
@@ -25,31 +25,14 @@ public final class FreePorts {
   public static synchronized int reserve() {
     for (int first = FIRST_PORT; first < END_PORT; first += BLOCK_SIZE) {
       int last = first + BLOCK_SIZE - 1;
-      if (tryHold(last) && IntStream.range(first, last).allMatch(FreePorts::isFree)) {
+      Optional<ServerSocket> reservation = LoopbackAddresses.tryBind(ADDRESS, last);
+      reservation.ifPresent(RESERVATIONS::add);
+      if (reservation.isPresent()
+          && IntStream.range(first, last)
+              .allMatch(port -> LoopbackAddresses.canBind(ADDRESS, port))) {
         return first;
       }
     }
     throw new IllegalStateException("No free ports between " + FIRST_PORT + " and " + END_PORT);
-  }
-
-  private static boolean tryHold(int port) {
-    try {
-      RESERVATIONS.add(bind(port));
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = bind(port)) {
-      return socket.isBound();
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  private static ServerSocket bind(int port) throws IOException {
-    return new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"));
   }
 }
