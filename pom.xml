@@ -48,6 +48,8 @@
     <!-- Tagged tests run in the profile of the same name. -->
     <tests.included/>
     <tests.excluded>slow,all-releases,cluster</tests.excluded>
+    <!-- The limit for each test method. It only ends tests that hang. -->
+    <tests.timeout>20m</tests.timeout>
     <!-- Set by the coverage profile. -->
     <coverage.agent/>
   </properties>
@@ -98,6 +100,11 @@
         <groupId>org.junit.jupiter</groupId>
         <artifactId>junit-jupiter</artifactId>
         <version>5.14.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>4.3.0</version>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
@@ -173,6 +180,7 @@
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
               <!-- A suffix for files that both test JVMs write. The hyphen stops Maven from resolving the
                    placeholder as a property. -->
               <kafka-k3s.fork>-${surefire.forkNumber}</kafka-k3s.fork>
@@ -286,6 +294,7 @@
         <invoker.skip>true</invoker.skip>
         <tests.included>all-releases</tests.included>
         <tests.excluded/>
+        <tests.timeout>1h</tests.timeout>
       </properties>
     </profile>
     <profile>
@@ -295,6 +304,7 @@
         <skipTests>true</skipTests>
         <tests.included>cluster</tests.included>
         <tests.excluded/>
+        <tests.timeout>2h</tests.timeout>
       </properties>
     </profile>
     <profile>
@@ -302,6 +312,7 @@
       <id>fuzz</id>
       <properties>
         <skipTests>true</skipTests>
+        <tests.timeout>24h</tests.timeout>
       </properties>
     </profile>
     <profile>

@@ -7,6 +7,8 @@ import static org.mockito.Mockito.when;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code check} on a commit that removes two of three nodes, using the clone layout and
  * variables of each CI system. The expected output is in {@code check/build-servers.txt}.
  */
+@Requires(Requirement.POSIX)
 @MojoTest
 @Basedir("src/test/resources/goals")
 class CheckGoalCiTest {

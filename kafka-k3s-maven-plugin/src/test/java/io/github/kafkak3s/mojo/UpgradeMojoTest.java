@@ -1,9 +1,9 @@
 package io.github.kafkak3s.mojo;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.startsWith;
 import static org.mockito.Mockito.verify;
 
@@ -40,14 +40,14 @@ class UpgradeMojoTest extends GitProjectCases {
   void generateAndCheckWarnUntilTheBundleIsUpgraded() throws Exception {
     Map<String, String> released = copyReleasedCase("upgrade");
     String warning = "deploy/kafka: this plugin has a newer provisioner";
-    assertContains(run(check), warning, "access that was revoked by hand", ":upgrade");
+    assertContainsAll(run(check), warning, "access that was revoked by hand", ":upgrade");
     run(generate);
     verify(generate.getLog()).warn(startsWith(warning));
     assertEquals(released, manifests());
 
     String output = run(upgrade);
 
-    assertContains(
+    assertContainsAll(
         output,
         "keeps manual lockouts",
         "configmap/kafka-placement-program",
@@ -57,7 +57,7 @@ class UpgradeMojoTest extends GitProjectCases {
     }
     assertFalse(run(check).contains("this plugin has"));
     Map<String, String> upgraded = manifests();
-    assertContains(run(upgrade), "are up to date");
+    assertContainsAll(run(upgrade), "are up to date");
     assertEquals(upgraded, manifests());
   }
 
@@ -66,7 +66,7 @@ class UpgradeMojoTest extends GitProjectCases {
     Map<String, String> released = copyReleasedCase("drill");
     MojoExtension.setVariableValueToObject(upgrade, "upgradeDryRun", true);
 
-    assertContains(
+    assertContainsAll(
         run(upgrade), "declare the manual changes", "A renewed certificate needs", "replaced disk");
     assertEquals(released, manifests());
   }
@@ -75,17 +75,17 @@ class UpgradeMojoTest extends GitProjectCases {
   void adoptsPodDefaultsOnRequestAndOneRollingUpdateAtATime() throws Exception {
     copyReleasedCase("drill");
     run(upgrade);
-    assertContains(run(check), "deploy/kafka: this plugin has newer pod defaults");
+    assertContainsAll(run(check), "deploy/kafka: this plugin has newer pod defaults");
 
     MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
 
-    assertContains(
+    assertContainsAll(
         run(upgrade), "loads a renewed certificate", "this plugin has newer pod defaults");
-    assertContains(
+    assertContainsAll(
         assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
         "needs two rolling updates");
     commit();
-    assertContains(run(upgrade), "StatefulSet kafka", "node.jar has a ConfigMap of its own");
+    assertContainsAll(run(upgrade), "StatefulSet kafka", "node.jar has a ConfigMap of its own");
     assertFalse(run(check).contains("this plugin has"));
   }
 
@@ -101,7 +101,7 @@ class UpgradeMojoTest extends GitProjectCases {
 
     Map<String, String> other = CaseFiles.readFiles(directory.resolve("deploy/other"));
 
-    assertContains(run(upgrade), "Plan for kafka,", "new version");
+    assertContainsAll(run(upgrade), "Plan for kafka,", "new version");
     assertEquals(other, CaseFiles.readFiles(directory.resolve("deploy/other")));
   }
 
@@ -110,7 +110,7 @@ class UpgradeMojoTest extends GitProjectCases {
     Map<String, String> released = copyReleasedCase("upgrade");
     appendToKafkaYaml("  restart: now\n");
 
-    assertContains(
+    assertContainsAll(
         assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
         "would include other changes");
     assertEquals(released, manifests());
@@ -125,7 +125,7 @@ class UpgradeMojoTest extends GitProjectCases {
               patch: [{op: test, path: /spec/template/spec/volumes/1/configMap/name, value: kafka-provision-program}]
         """);
 
-    assertContains(
+    assertContainsAll(
         assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),
         "line 36 of kafka.yaml");
     assertEquals(released, manifests());
@@ -145,11 +145,5 @@ class UpgradeMojoTest extends GitProjectCases {
 
   private void appendToKafkaYaml(String text) throws IOException {
     Files.writeString(directory.resolve("kafka.yaml"), text, StandardOpenOption.APPEND);
-  }
-
-  private static void assertContains(String text, String... parts) {
-    for (String part : parts) {
-      assertTrue(text.contains(part), () -> part + " is not in:\n" + text);
-    }
   }
 }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs the real {@code kubectl kustomize}. */
 public final class Kustomize {
@@ -15,12 +14,6 @@ public final class Kustomize {
   private static final long TIMEOUT_SECONDS = 60;
 
   private Kustomize() {}
-
-  /** Returns whether {@code kubectl} is on the {@code PATH}. */
-  public static boolean isAvailable() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl")));
-  }
 
   public static Output build(Path directory) throws IOException, InterruptedException {
     Path work = Files.createTempDirectory("kustomize");

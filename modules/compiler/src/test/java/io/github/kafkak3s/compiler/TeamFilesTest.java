@@ -3,6 +3,8 @@ package io.github.kafkak3s.compiler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.TeamFile;
@@ -216,6 +218,7 @@ class TeamFilesTest {
       include: [{path: ../shop/team.yaml, allow: {}}] | has no limit
       environments: {dev: {include: ../shop/team.yaml}} | cannot include
       """)
+  @Requires(Requirement.POSIX)
   void rejectsInvalidInclude(String include, String cause) throws IOException {
     write("shop/team.yaml", HEADER);
     Files.createSymbolicLink(

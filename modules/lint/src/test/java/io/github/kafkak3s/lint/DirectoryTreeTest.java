@@ -2,6 +2,8 @@ package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -112,6 +114,7 @@ class DirectoryTreeTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void reportsLinkToBrokersUnlessTheyAreReadAnyway(@TempDir Path outside) throws IOException {
     write("k8s/kafka.yaml", kafka());
     Files.writeString(outside.resolve("kafka.yaml"), kafka());

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.Kustomize;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -137,8 +138,8 @@ class RandomKustomizationsTest {
   }
 
   @Test
+  @Requires(Requirement.KUBECTL)
   void rejectsSameKustomizationsAsKubectl(@TempDir Path root) throws Exception {
-    assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
     List<String> differences = new ArrayList<>();
     int rejected = 0;
     for (int seed = 0; seed < OVERLAY_COUNT; seed++) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
@@ -220,6 +222,7 @@ class ManifestsTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void linksToDirectoriesAreNotFollowed() throws IOException {
     writeFile("a/ns.yaml", NAMESPACE);
     Files.createSymbolicLink(root.resolve("a/up"), root);

@@ -3,18 +3,18 @@ package io.github.kafkak3s.forward;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which {@code kubectl port-forward} messages trigger a restart. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the fake kubectl is a shell script")
+@Requires(Requirement.POSIX)
 class PortForwardTest {
   /**
    * A fake kubectl script. The forwarded port that it prints tells the test what happened: port 3

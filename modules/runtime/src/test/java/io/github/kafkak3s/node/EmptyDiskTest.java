@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Coverage;
+import io.github.kafkak3s.Polling;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -120,11 +121,7 @@ class EmptyDiskTest {
   }
 
   private void awaitLog(int id, String text) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (!Files.readString(logFile(id)).contains(text)) {
-      assertTrue(System.nanoTime() < end, () -> logFile(id) + " does not contain " + text);
-      Thread.sleep(50);
-    }
+    Polling.until(() -> Files.readString(logFile(id)), log -> log.contains(text));
   }
 
   private void assertClusterForms() throws Exception {

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.access;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BrokerJvm;
 import io.github.kafkak3s.loopback.TokenIssuer;
 import java.nio.file.Files;
@@ -8,16 +10,17 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks on real brokers that clients can do exactly what the plans of seeded files show. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per cluster")
+@Requires(Requirement.LINUX)
 @Tag("slow")
+@Timeout(value = 6, unit = TimeUnit.HOURS) // The number of seeds is a parameter.
 class PlannedAccessTest {
   @Test
   void clientsHaveExactlyThePlannedAccess() throws Exception {

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.backup;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static io.github.kafkak3s.backup.BackupCluster.PASSWORD;
-import static io.github.kafkak3s.backup.BackupCluster.await;
 import static io.github.kafkak3s.backup.BackupWorkload.COMPACTED_TOPIC;
 import static io.github.kafkak3s.backup.BackupWorkload.GROUP;
 import static io.github.kafkak3s.backup.BackupWorkload.NON_TRANSACTIONAL_TOPIC;
@@ -14,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.backup.BackupCluster.ChildProcess;
 import io.github.kafkak3s.backup.job.Requests;
 import java.io.IOException;
@@ -69,7 +71,7 @@ final class BackupCases {
   private Instant restorePoint;
 
   private BackupCases(String release) {
-    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
+    Requirement.RESTIC.check();
     this.release = release;
   }
 
@@ -217,7 +219,7 @@ final class BackupCases {
         new StringDeserializer(),
         new StringDeserializer())) {
       consumer.subscribe(List.of(NON_TRANSACTIONAL_TOPIC));
-      await(
+      Polling.until(
           "the consumer",
           () -> !consumer.poll(Duration.ofMillis(100)).isEmpty()
               || !consumer.assignment().isEmpty());
@@ -227,7 +229,7 @@ final class BackupCases {
       assertFalse(listTopics().contains(TRANSACTIONAL_TOPIC));
     }
     ChildProcess interrupted = startRestore("killed", selection);
-    await("the topic", () -> listTopics().contains(TRANSACTIONAL_TOPIC));
+    Polling.until("the topic", () -> listTopics().contains(TRANSACTIONAL_TOPIC));
     interrupted.kill();
     startRestore("killed", selection).awaitExit(0);
     auditRestoredTopics(List.of(TRANSACTIONAL_TOPIC));
@@ -305,7 +307,7 @@ final class BackupCases {
     TopicPartition copy = new TopicPartition("aged", 0);
     assertEquals(Map.of(copy, 100L), Requests.startOffsets(cluster.admin(), List.of(copy)));
     cluster.startProvisioner("backup enabled").awaitExit(0);
-    await("the retention", () -> retentionOfCopy().equals("3600000"));
+    Polling.until("the retention", () -> retentionOfCopy().equals("3600000"));
   }
 
   private String retentionOfCopy() throws Exception {
@@ -372,7 +374,7 @@ final class BackupCases {
 
   private void removesLinksWhenStopped() throws Exception {
     ChildProcess backup = cluster.startBackupProgram("backup", 0, PASSWORD);
-    await(
+    Polling.until(
         "the links",
         () -> Files.exists(linksDirectory(0, 1)) || !backup.process().isAlive());
     backup.process().toHandle().destroy();
@@ -413,7 +415,7 @@ final class BackupCases {
 
   private void deleteTopics(String... topics) throws Exception {
     cluster.admin().deleteTopics(List.of(topics)).all().get();
-    await("the deletion", () -> Stream.of(topics).noneMatch(listTopics()::contains));
+    Polling.until("the deletion", () -> Stream.of(topics).noneMatch(listTopics()::contains));
   }
 
   private Set<String> listTopics() throws Exception {
@@ -426,7 +428,7 @@ final class BackupCases {
   }
 
   private void awaitInSyncReplicas(String topic, int count) throws Exception {
-    await(count + " replicas of " + topic, () -> {
+    Polling.until(count + " replicas of " + topic, () -> {
       var topics =
           cluster.admin().describeTopics(List.of(topic)).allTopicNames().get();
       return topics.get(topic).partitions().stream()
@@ -443,10 +445,6 @@ final class BackupCases {
       assertFalse(
           Files.exists(linksDirectory(broker, 0)) || Files.exists(linksDirectory(broker, 1)));
     }
-  }
-
-  private static void assertContains(String expected, String text) {
-    assertTrue(text.contains(expected), text);
   }
 
   private void close() {

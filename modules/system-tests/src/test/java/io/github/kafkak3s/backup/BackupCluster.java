@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.Coverage;
+import io.github.kafkak3s.Executables;
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -14,18 +16,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -53,7 +52,7 @@ final class BackupCluster implements AutoCloseable {
     }
 
     ChildProcess awaitOutput(String text) throws Exception {
-      await(text, () -> !process.isAlive() || output().contains(text));
+      Polling.until(text, () -> !process.isAlive() || output().contains(text));
       assertTrue(output().contains(text), output());
       return this;
     }
@@ -103,22 +102,8 @@ final class BackupCluster implements AutoCloseable {
       broker.awaitPort(BareNodes.CLIENT_PORT);
     }
     admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
-    await("all brokers", () -> admin.describeCluster().nodes().get().size() == racks.size());
-  }
-
-  static Optional<Path> findRestic() {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(directory -> Path.of(directory, "restic"))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
-  static void await(String description, Callable<Boolean> condition) throws Exception {
-    Instant deadline = Instant.now().plus(TIMEOUT);
-    while (!condition.call()) {
-      assertTrue(Instant.now().isBefore(deadline), "timed out waiting for " + description);
-      Thread.sleep(100);
-    }
+    Polling.until(
+        "all brokers", () -> admin.describeCluster().nodes().get().size() == racks.size());
   }
 
   /** Runs an action with the backup program of the first release, from a committed bundle. */
@@ -197,7 +182,7 @@ final class BackupCluster implements AutoCloseable {
       throws IOException {
     Path directory = createRunDirectory();
     List<String> lines = new ArrayList<>(List.of(
-        "restic=" + findRestic().orElseThrow(),
+        "restic=" + Executables.find("restic").orElseThrow(),
         "repository=" + nodes.workingDirectory().resolve("repository"),
         "cluster=test/kafka",
         "firstBroker=kafka-0",
@@ -219,7 +204,7 @@ final class BackupCluster implements AutoCloseable {
   String restic(String... arguments) throws Exception {
     Path directory = createRunDirectory();
     List<String> command = new ArrayList<>(List.of(
-        findRestic().orElseThrow().toString(),
+        Executables.find("restic").orElseThrow().toString(),
         "--no-cache",
         "--repo=" + nodes.workingDirectory().resolve("repository")));
     command.addAll(List.of(arguments));

@@ -1,14 +1,14 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.BackupCluster.await;
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.backup.capture.Backup;
 import io.github.kafkak3s.backup.capture.PartitionCapture;
 import io.github.kafkak3s.backup.job.BackupException;
@@ -68,7 +68,7 @@ final class InProcessBackups implements AutoCloseable {
 
   /** Creates the environment without starting a broker. Skips the test if restic is missing. */
   InProcessBackups() throws Exception {
-    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
+    Requirement.RESTIC.check();
     nodes = BareNodes.of(SampleBundles.RELEASE);
     restic = ResticScript.write(nodes.workingDirectory());
     admin = Admin.create(clientConfig());
@@ -98,7 +98,8 @@ final class InProcessBackups implements AutoCloseable {
   }
 
   void awaitBrokerCount(int count) throws Exception {
-    await(count + " brokers", () -> admin.describeCluster().nodes().get().size() == count);
+    Polling.until(
+        count + " brokers", () -> admin.describeCluster().nodes().get().size() == count);
   }
 
   Admin admin() {
@@ -131,7 +132,7 @@ final class InProcessBackups implements AutoCloseable {
   static void awaitRestorePoint() throws Exception {
     // A restore point is the next full second after its snapshot, and must not be in the future.
     long second = Instant.now().getEpochSecond();
-    await("the restore point", () -> Instant.now().getEpochSecond() > second);
+    Polling.until("the restore point", () -> Instant.now().getEpochSecond() > second);
   }
 
   /** Restores the newest backups through broker 0, and returns the log with its warnings. */
@@ -266,7 +267,7 @@ final class InProcessBackups implements AutoCloseable {
   void createTopic(NewTopic topic, int recordsPerPartition) throws Exception {
     int partitions =
         admin.createTopics(List.of(topic)).numPartitions(topic.name()).get();
-    await("the creation of " + topic.name(), () -> topicNames().contains(topic.name()));
+    Polling.until("the creation of " + topic.name(), () -> topicNames().contains(topic.name()));
     for (int partition = 0; partition < partitions; partition++) {
       write(new TopicPartition(topic.name(), partition), records(recordsPerPartition));
     }
@@ -304,7 +305,7 @@ final class InProcessBackups implements AutoCloseable {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
       long end = consumer.endOffsets(List.of(partition)).get(partition);
-      await("the records of " + partition, () -> {
+      Polling.until("the records of " + partition, () -> {
         consumer.poll(Duration.ofMillis(10)).forEach(each -> values.add(each.value()));
         return consumer.position(partition) >= end;
       });
@@ -334,7 +335,7 @@ final class InProcessBackups implements AutoCloseable {
   void deleteTopics(String... topics) throws Exception {
     admin.deleteTopics(List.of(topics)).all().get();
     for (String topic : topics) {
-      await(
+      Polling.until(
           "the deletion of " + topic,
           () -> !topicNames().contains(topic)
               && Disk.list(disk(0).logDirectory()).stream()
@@ -345,10 +346,6 @@ final class InProcessBackups implements AutoCloseable {
   /** Asserts that an action fails permanently, with a message that contains the given text. */
   static void assertRefused(String expected, Executable action) {
     assertContains(expected, assertThrows(BackupException.class, action).getMessage());
-  }
-
-  static void assertContains(String expected, String text) {
-    assertTrue(text.contains(expected), text);
   }
 
   private String bootstrapServers() {

@@ -1,13 +1,15 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.BackupCluster.await;
-import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
 import static io.github.kafkak3s.backup.InProcessBackups.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Report;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.program.ledger.BackupLedger;
@@ -31,17 +33,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests the backups of a broker that is not in sync. Broker 0 leads partition 0 of a topic, and has
  * an incomplete replica of partition 1, which broker 1 leads.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
-@Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LaggingBrokerTest {
   /** The number of records per partition. The throttle lets about six through per minute. */
@@ -76,7 +74,7 @@ class LaggingBrokerTest {
         .alterPartitionReassignments(Map.of(new TopicPartition("orders", 1), replicas))
         .all()
         .get();
-    await(
+    Polling.until(
         "the new replica",
         () -> Files.exists(cluster.disk(0).logDirectory().resolve("orders-1/partition.metadata")));
   }
@@ -108,7 +106,7 @@ class LaggingBrokerTest {
         "restore/topic/orders=double",
         "declared/double/state=present",
         "defaultReplicas=2");
-    await("both replicas", () -> replicasOf("double").equals(List.of(0, 0, 1, 1)));
+    Polling.until("both replicas", () -> replicasOf("double").equals(List.of(0, 0, 1, 1)));
     cluster.restore("drain/1=true", "restore/topic/orders=single");
     assertEquals(List.of(0, 0), replicasOf("single"));
     cluster.deleteTopics("double", "single");

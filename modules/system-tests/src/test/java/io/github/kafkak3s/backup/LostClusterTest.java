@@ -1,6 +1,6 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
 import static io.github.kafkak3s.backup.InProcessBackups.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.cluster.Groups;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.Requests;
@@ -37,18 +39,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests what happens after the loss of a cluster, and after damage to its backups, on a single
  * broker. The loss deletes all topics and Job files, and so keeps Kafka's cluster id, as a cluster
  * that is created again from Git does. Each test continues with the previous test's cluster.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
-@Timeout(900)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostClusterTest {
   private static final int RECORDS = 3;

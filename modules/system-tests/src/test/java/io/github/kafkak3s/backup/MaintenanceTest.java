@@ -1,13 +1,14 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.BackupCluster.await;
-import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.FailureKind;
 import io.github.kafkak3s.backup.job.PropertyTree;
@@ -28,12 +29,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests pruning and verification with real restic, and without brokers. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "restic runs through a shell script")
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
 class MaintenanceTest {
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
@@ -47,7 +46,6 @@ class MaintenanceTest {
 
   @BeforeEach
   void createRepository() throws Exception {
-    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
     PropertyTree tree =
         PropertyTree.parse("cluster=test/kafka\nkeepHours=24\nverifyDays=2\nbroker/kafka-0=true");
     tree.put("restic", ResticScript.write(directory));
@@ -91,7 +89,7 @@ class MaintenanceTest {
         .start();
     try {
       Path locks = directory.resolve("repository/locks");
-      await(
+      Polling.until(
           "the lock",
           () -> Disk.list(locks).stream().anyMatch(file -> !file.toString().contains("-tmp-")));
       assertEquals(

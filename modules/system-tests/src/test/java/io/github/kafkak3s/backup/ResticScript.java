@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.Executables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class ResticScript {
           exec mv -f "$config" "$(dirname "$config")/keys" "$2"
         done
         """.formatted(
-            EmptyRepository.PASSWORD, BackupCluster.findRestic().orElseThrow(), spares));
+            EmptyRepository.PASSWORD, Executables.find("restic").orElseThrow(), spares));
     return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
   }
 }

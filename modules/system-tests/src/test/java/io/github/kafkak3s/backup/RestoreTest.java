@@ -1,7 +1,6 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.BackupCluster.await;
-import static io.github.kafkak3s.backup.InProcessBackups.assertContains;
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static io.github.kafkak3s.backup.InProcessBackups.assertRefused;
 import static io.github.kafkak3s.backup.InProcessBackups.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
@@ -36,18 +38,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests when {@link Restore} skips a topic, waits, or refuses, on a single broker. All tests share
  * one backup, and each test changes only its own topics.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
-@Timeout(600)
 class RestoreTest {
   private static final List<String> TOPICS = List.of(
       "intact",
@@ -361,7 +359,7 @@ class RestoreTest {
   private static Consumer<String, String> joinGroup() throws Exception {
     Consumer<String, String> consumer = cluster.createConsumer(Map.of("group.id", GROUP));
     consumer.subscribe(List.of("intact"));
-    await("the consumer", () -> {
+    Polling.until("the consumer", () -> {
       consumer.poll(Duration.ofMillis(100));
       return !consumer.assignment().isEmpty();
     });

@@ -1,11 +1,13 @@
 package io.github.kafkak3s.backup;
 
-import static io.github.kafkak3s.backup.BackupCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.segments.SegmentLinks;
 import java.io.IOException;
@@ -18,11 +20,9 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inodes and symbolic links")
+@Requires(Requirement.POSIX)
 class SegmentLinksTest {
   private Path partition;
   private Path links;
@@ -81,7 +81,8 @@ class SegmentLinksTest {
     });
     Thread thread = new Thread(linking);
     thread.start();
-    await("a retry", () -> linking.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+    Polling.until(
+        "a retry", () -> linking.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
     assertFalse(linking.isDone(), "linking ended although the segments were changing");
     return linking;
   }

@@ -1,12 +1,13 @@
 package io.github.kafkak3s.backup;
 
 import static io.github.kafkak3s.backup.BackupCluster.PASSWORD;
-import static io.github.kafkak3s.backup.BackupCluster.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.BackupCluster.ChildProcess;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.compiler.SampleBundles;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * it into a new cluster, and lets the applications catch up. One application is a classic consumer
  * group, and the other is a streams group.
  */
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("all-releases")
 class StreamsRestoreAllReleasesTest {
   private static final List<String> PROTOCOLS = List.of("classic", "streams");
@@ -99,7 +101,6 @@ class StreamsRestoreAllReleasesTest {
   @CsvSource({"a a b, 2, false", "a a b c, 3, true"})
   void losesNoOrder(String rackNames, short replicas, boolean startsBackupsTogether)
       throws Exception {
-    assumeTrue(BackupCluster.findRestic().isPresent(), "restic is not on the PATH");
     List<String> racks = List.of(rackNames.split(" ", -1));
     String repository = "repository=" + directory.resolve("repository");
     try (BackupCluster lost = new BackupCluster(SampleBundles.RELEASE, racks)) {
@@ -117,7 +118,7 @@ class StreamsRestoreAllReleasesTest {
       }
       List<Executable> checks = new ArrayList<>();
       for (String protocol : PROTOCOLS) {
-        await(protocol + " to catch up", () -> hasCaughtUp(cluster, protocol));
+        Polling.until(protocol + " to catch up", () -> hasCaughtUp(cluster, protocol));
         checks.add(() -> assertNothingLost(cluster, protocol));
       }
       checks.add(() -> assertOneReplicaPerRack(cluster, replicas));
@@ -140,7 +141,7 @@ class StreamsRestoreAllReleasesTest {
       var sender = timer.scheduleAtFixedRate(
           () -> sendOrder(producer), 0, ORDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       for (String protocol : PROTOCOLS) {
-        await(protocol + " to process orders", () -> {
+        Polling.until(protocol + " to process orders", () -> {
           Thread.sleep(1_000);
           var offsets = cluster.admin().listConsumerGroupOffsets(protocol);
           return offsets.partitionsToOffsetAndMetadata().get().size() == 2 * PARTITIONS;

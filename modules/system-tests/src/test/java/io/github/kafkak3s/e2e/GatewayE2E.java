@@ -3,8 +3,9 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * enforced NetworkPolicies, and Traefik with its Gateway provider and an entry point on port 9094.
  * The property {@code kafka-k3s.e2e.gateway} is the IP address at which pods reach Traefik.
  */
+@Requires(Requirement.GATEWAY)
 @OnCluster
 class GatewayE2E {
   private static final String TRAEFIK_ADDRESS = System.getProperty("kafka-k3s.e2e.gateway", "");
@@ -67,7 +69,6 @@ class GatewayE2E {
 
   @BeforeAll
   static void deploySingleBroker() {
-    assumeTrue(!TRAEFIK_ADDRESS.isEmpty(), "kafka-k3s.e2e.gateway is not set");
     TestNamespace edge = testCluster.createNamespace("edge");
     testCluster.project().write("edge.yaml", SHARED_GATEWAY);
     edge.kubectl("apply", "-f", "edge.yaml");

@@ -1,8 +1,11 @@
 package io.github.kafkak3s.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.Polling;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Polls until a condition holds, so that end-to-end tests do not depend on timing. */
 final class Wait {
@@ -19,26 +22,14 @@ final class Wait {
    * condition is polled again.
    */
   static void until(String state, BooleanSupplier condition) {
-    Instant deadline = Instant.now().plus(TIMEOUT);
-    while (true) {
-      String reason = "";
-      try {
-        if (condition.getAsBoolean()) {
-          return;
-        }
-      } catch (AssertionError e) {
-        reason = ": " + e.getMessage();
-      }
-      if (Instant.now().isAfter(deadline)) {
-        throw new AssertionError(
-            "Waited " + TIMEOUT.toMinutes() + " minutes until " + state + reason);
-      }
-      try {
-        Thread.sleep(INTERVAL.toMillis());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException(e);
-      }
+    try {
+      Polling.await(state)
+          .atMost(TIMEOUT)
+          .pollInterval(INTERVAL)
+          .untilAsserted(() -> assertTrue(condition.getAsBoolean()));
+    } catch (ConditionTimeoutException e) {
+      // Scenarios print the cluster's state after an AssertionError.
+      throw new AssertionError(e.getMessage(), e);
     }
   }
 }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.node.DegradedCluster;
-import io.github.kafkak3s.node.Polling;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.status.collect.KafkaTools;
 import io.github.kafkak3s.operations.status.model.BrokerRegistration;
@@ -41,8 +43,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The test JVM has the Kafka 3.9 client. The whole program runs in a child JVM, with the
  * broker's client version and with a hosts file instead of DNS.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class InspectTest {
   /** More topics than fit into one DescribeConfigs request. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.node.RejoinCheck.Outcome;
 import java.io.IOException;
@@ -23,15 +25,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how a controller formats its empty disk next to a running dynamic quorum, which identifies
  * each voter by its directory id. The controllers require mutual TLS.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DynamicQuorumRejoinTest {

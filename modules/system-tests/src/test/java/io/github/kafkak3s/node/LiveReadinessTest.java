@@ -3,7 +3,10 @@ package io.github.kafkak3s.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -26,14 +29,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Runs {@code node.jar} as an agent in three voters: the combined nodes 0 and 1, and the dedicated
  * controller 2.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class LiveReadinessTest {
   private static final int[] VOTERS = {0, 1, 2};

@@ -3,6 +3,7 @@ package io.github.kafkak3s.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;

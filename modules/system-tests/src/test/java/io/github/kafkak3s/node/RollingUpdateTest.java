@@ -3,6 +3,8 @@ package io.github.kafkak3s.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
@@ -14,11 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Tests the readiness condition that a rolling update waits for. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class RollingUpdateTest {
   @Test

@@ -2,6 +2,8 @@ package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
@@ -28,11 +30,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Runs the guard against one broker, and writes the ledger as the backup program does. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class BackupGuardTest {
   private static final String GUARDED = "backup enabled\nhistory guarded\n";

@@ -2,6 +2,8 @@ package io.github.kafkak3s.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.RecordedLog;
@@ -16,14 +18,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests when {@code min.insync.replicas} is raised. The cluster has one broker, so a topic that is
  * declared with three replicas keeps waiting for them.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class ClusterDefaultsTest {
   private static final String MIN_ISR = "min.insync.replicas";

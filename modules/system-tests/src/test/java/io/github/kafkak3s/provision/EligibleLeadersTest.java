@@ -1,8 +1,10 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.RecordedLog;
@@ -28,14 +30,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests that {@code min.insync.replicas} stays unchanged while partitions are offline, so that they
  * recover. Broker 1 has the only replica of those partitions, and is stopped until the last test.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EligibleLeadersTest {
@@ -120,7 +120,7 @@ class EligibleLeadersTest {
   @Order(3)
   void keepsCapOfTopicWithOfflinePartition() throws Exception {
     ReplicaMover mover = moverFor("removed 1");
-    awaitUntil("the mover is blocked", () -> mover.runRound(admin) == Progress.BLOCKED);
+    Polling.until("the mover is blocked", () -> mover.runRound(admin) == Progress.BLOCKED);
     assertEquals(CAP, cluster.overridesOf("capped"));
   }
 
@@ -128,7 +128,7 @@ class EligibleLeadersTest {
   @Order(4)
   void appliesPostponedChangesAfterPartitionsHaveRecovered() throws Exception {
     stoppedBroker.startAndAwaitClientPort();
-    awaitUntil(
+    Polling.until(
         "every partition has a leader",
         () -> ClusterLayout.read(admin).partitions().stream().allMatch(Partition::hasLeader));
     cluster.awaitMetadataOnAllBrokers();
@@ -136,7 +136,7 @@ class EligibleLeadersTest {
     assertEquals(Map.of(MIN_ISR, "2"), cluster.overridesOf("changed"));
     assertEquals(Map.of(), cluster.overridesOf("inheriting"));
     ReplicaMover mover = moverFor();
-    awaitUntil("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
+    Polling.until("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
     assertEquals(Map.of(MIN_ISR, "3"), cluster.overridesOf("capped"));
   }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -34,14 +36,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests the provisioner against a Kafka bug: a node that replays the deletion of a credential can
  * lose all credentials, and a controller then exits at the next deletion.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "starts Kafka nodes on loopback addresses")
+@Requires(Requirement.LINUX)
 @Tag("all-releases")
 class LostCredentialsAllReleasesTest {
   private static final int USER_PORT = 9095;

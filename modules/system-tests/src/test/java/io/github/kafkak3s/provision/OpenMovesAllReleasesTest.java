@@ -1,9 +1,9 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.loopback.Reproduces;
@@ -50,7 +50,7 @@ class OpenMovesAllReleasesTest {
       RecordedLog output = new RecordedLog();
       DesiredState state = new DesiredState(List.of("drain 2"));
       ReplicaMover mover = new ReplicaMover(state, new PlacementGoals(state), output.log());
-      awaitUntil(
+      Polling.until(
           "the mover has settled or reports the open move",
           () -> mover.runRound(admin) == Progress.SETTLED || output.lines().contains(WAITING));
       assertFalse(cluster.replicasOf("other").contains(List.of(2)));
@@ -62,7 +62,7 @@ class OpenMovesAllReleasesTest {
           .stop()
           .configure(lagging.options().with("log.segment.bytes", "8388608"))
           .start();
-      awaitUntil("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
+      Polling.until("the mover has settled", () -> mover.runRound(admin) == Progress.SETTLED);
       assertTrue(output.lines().contains("broker 2 is empty"), output.lines()::toString);
     } finally {
       cluster.close();

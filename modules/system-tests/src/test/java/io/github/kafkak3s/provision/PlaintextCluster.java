@@ -1,7 +1,6 @@
 package io.github.kafkak3s.provision;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.compiler.SampleBundles;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -35,7 +33,6 @@ import org.apache.kafka.common.config.ConfigResource;
  * a static quorum; tests may add more nodes.
  */
 final class PlaintextCluster {
-  private static final long TIMEOUT_SECONDS = 180;
 
   private final BareNodes nodes;
   private final Admin admin;
@@ -52,13 +49,8 @@ final class PlaintextCluster {
     admin = Admin.create(Map.of("bootstrap.servers", addressOf(0)));
   }
 
-  /** Polls until the condition holds. */
-  static void awaitUntil(String description, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() - end < 0, "timed out waiting until " + description);
-      Thread.sleep(100);
-    }
+  static void awaitUntil(String description, Callable<Boolean> condition) {
+    Polling.until(description, condition);
   }
 
   BareNodes nodes() {
@@ -92,7 +84,7 @@ final class PlaintextCluster {
 
   /** Waits until exactly the given brokers are running. */
   void awaitBrokers(Integer... ids) throws Exception {
-    awaitUntil(
+    Polling.until(
         "the running brokers are " + List.of(ids),
         () -> admin.describeCluster().nodes().get().stream()
             .map(broker -> broker.id())
@@ -121,7 +113,7 @@ final class PlaintextCluster {
     for (Node broker : admin.describeCluster().nodes().get()) {
       ConfigResource resource = DynamicConfigs.brokerResource(broker.id());
       configs.set(resource, name, value);
-      awaitUntil(
+      Polling.until(
           "broker " + broker.id() + " has the latest metadata",
           () -> value.equals(configs.effectiveConfigEntry(resource, name).value()));
     }

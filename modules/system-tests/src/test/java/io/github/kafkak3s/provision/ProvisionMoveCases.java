@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -118,7 +118,9 @@ final class ProvisionMoveCases {
       }
       brokers.add(nodes.createNode(id, options).format().start());
     }
-    await(() -> admin.describeCluster().nodes().get().size() == 4);
+    Polling.until(
+        "all brokers are registered",
+        () -> admin.describeCluster().nodes().get().size() == 4);
     admin
         .createTopics(List.of(
             new NewTopic(
@@ -161,8 +163,10 @@ final class ProvisionMoveCases {
     startProvisioner(ORDERS_TOPIC_LINE, "added 3").awaitExit(0);
     assertBalanced();
     assertNoThrottlesOrMarkers();
-    await(() -> partitions("orders").stream()
-        .allMatch(each -> each.replicas().get(0).equals(each.leader())));
+    Polling.until(
+        "orders has its preferred leaders",
+        () -> partitions("orders").stream()
+            .allMatch(each -> each.replicas().get(0).equals(each.leader())));
   }
 
   private void assertCacheTopicIsWritableDuringMove() throws Exception {
@@ -231,8 +235,10 @@ final class ProvisionMoveCases {
         .all()
         .get();
     run.awaitLine("move late-0 from [3]");
-    await(() -> !replicaCounts("late").containsKey(3)
-        && overrides(new ConfigResource(ConfigResource.Type.TOPIC, "late")).isEmpty());
+    Polling.until(
+        "the replicas of late have moved",
+        () -> !replicaCounts("late").containsKey(3)
+            && overrides(new ConfigResource(ConfigResource.Type.TOPIC, "late")).isEmpty());
     run.kill();
     admin.deleteTopics(List.of("late")).all().get();
   }
@@ -273,14 +279,18 @@ final class ProvisionMoveCases {
     ProvisionerProcess run =
         startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, uneven, SLOW_THROTTLE_LINE);
     run.awaitLine("move uneven-1");
-    await(() -> overrides(DynamicConfigs.topicResource("uneven")).stream()
-        .anyMatch(entry -> entry.name().equals("follower.replication.throttled.replicas")
-            && entry.value().matches("1:[0-9]")));
+    Polling.until(
+        "uneven is throttled",
+        () -> overrides(DynamicConfigs.topicResource("uneven")).stream()
+            .anyMatch(entry -> entry.name().equals("follower.replication.throttled.replicas")
+                && entry.value().matches("1:[0-9]")));
     assertEquals(2, partitions("uneven").get(0).isr().size());
     assertEquals(1, partitions("uneven").get(1).isr().size());
     run.kill();
     startProvisioner(ORDERS_TOPIC_LINE, CACHE_TOPIC_LINE, uneven).awaitExit(0);
-    await(() -> overrides(DynamicConfigs.topicResource("uneven")).isEmpty());
+    Polling.until(
+        "uneven has no overrides",
+        () -> overrides(DynamicConfigs.topicResource("uneven")).isEmpty());
     admin.deleteTopics(List.of("uneven")).all().get();
   }
 
@@ -331,7 +341,7 @@ final class ProvisionMoveCases {
     resources.add(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
     resources.add(new ConfigResource(ConfigResource.Type.TOPIC, "cache"));
     for (ConfigResource resource : resources) {
-      await(() -> overrides(resource).isEmpty());
+      Polling.until("the overrides are removed", () -> overrides(resource).isEmpty());
     }
   }
 
@@ -361,14 +371,6 @@ final class ProvisionMoveCases {
 
   private String address(int broker) {
     return nodes.address(broker) + ":" + BareNodes.CLIENT_PORT;
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (!condition.call()) {
-      assertTrue(System.nanoTime() < end, "timed out");
-      Thread.sleep(200);
-    }
   }
 
   private ProvisionerProcess startProvisioner(String... state) throws IOException {

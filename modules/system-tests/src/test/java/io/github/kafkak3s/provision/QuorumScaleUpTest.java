@@ -1,9 +1,11 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import java.io.IOException;
@@ -24,14 +26,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Scales a static quorum of one voter up to two voters. The tests run in order, because neither
  * {@code kraft.version} nor the voters are reset between them.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumScaleUpTest {
@@ -56,7 +56,7 @@ class QuorumScaleUpTest {
         .with("controller.quorum.bootstrap.servers", "kafka-0:" + BareNodes.CONTROLLER_PORT);
     cluster.nodes().createNode(1, config).format("--no-initial-controllers").start();
     voter.awaitPort(BareNodes.CLIENT_PORT);
-    awaitUntil(
+    Polling.until(
         "controller 1 is an observer",
         () -> quorum().observers().stream().anyMatch(observer -> observer.replicaId() == 1));
   }

@@ -1,11 +1,13 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.TestKafkaJars;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
@@ -41,12 +43,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Places and moves replicas on three brokers in the racks a, a and b. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class ReplicaPlacementTest {
   private static final String CORDON = "cordoned.log.dirs";
@@ -123,7 +123,7 @@ class ReplicaPlacementTest {
     ReplicaMover mover =
         new ReplicaMover(state, new PlacementGoals(state), new RecordedLog().log());
     Admin spoiling = adminThatMovesToUnknownBroker(new TopicPartition("orders", 0));
-    awaitUntil("the mover is blocked", () -> mover.runRound(spoiling) == Progress.BLOCKED);
+    Polling.until("the mover is blocked", () -> mover.runRound(spoiling) == Progress.BLOCKED);
     String reasons = String.join("\n", mover.blockingReasons());
     assertTrue(reasons.matches("Kafka rejected the move of orders-0: .*broker 99.*"), reasons);
     assertEquals(

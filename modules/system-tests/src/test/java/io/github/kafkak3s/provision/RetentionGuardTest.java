@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.transition.GeneratedCommit;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -44,14 +47,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deploys generated commits to two brokers, and counts which of a topic's old records remain. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RetentionGuardTest {
@@ -386,7 +387,7 @@ class RetentionGuardTest {
   private static void assertRemaining(int expected, String topic) throws Exception {
     for (int expiry = 0; expiry < 3; expiry++) {
       writeOldRecords("expiring");
-      PlaintextCluster.awaitUntil("Kafka enforces retention", () -> countRecords("expiring") == 0);
+      Polling.until("Kafka enforces retention", () -> countRecords("expiring") == 0);
     }
     assertEquals(expected, countRecords(topic));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
@@ -58,7 +59,7 @@ class TopicGrowthAllReleasesTest {
       for (Path disk : disks) {
         Files.createDirectories(disk);
       }
-      assumeTrue(mountTmpfs(disks, "size=12m"));
+      assumeTrue(mountTmpfs(disks, "size=12m"), "needs the privilege to mount a tmpfs");
       try {
         cluster.formatAndStartAll();
         cluster.runProvisioner();
@@ -72,9 +73,7 @@ class TopicGrowthAllReleasesTest {
 
         cluster.switchKafkaYaml(yaml(release, 3));
         CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
-        while (replicationFactorOf(client, "small") < 3) {
-          Thread.sleep(100);
-        }
+        Polling.until(() -> replicationFactorOf(client, "small"), replicas -> replicas >= 3);
         Set<Integer> replicas = client.partitions("large").get(0).replicas();
         assertTrue(allowed.containsAll(replicas), () -> replicas + " is not within " + allowed);
         mountTmpfs(disks, "remount,size=512m");

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -68,7 +68,7 @@ final class WatchingPod implements AutoCloseable {
 
   void stopContainer() throws Exception {
     run.stop();
-    awaitUntil("the provisioner has stopped", run::hasEnded);
+    Polling.until("the provisioner has stopped", run::hasEnded);
     Files.delete(pod.resolve("report.json"));
   }
 
@@ -89,7 +89,7 @@ final class WatchingPod implements AutoCloseable {
             pod.resolve("passwords").toString(),
             userServers),
         pod.resolve("log"));
-    awaitUntil("there is a report", () -> Files.exists(pod.resolve("report.json")));
+    Polling.until("there is a report", () -> Files.exists(pod.resolve("report.json")));
   }
 
   void restartContainer() throws Exception {
@@ -136,7 +136,7 @@ final class WatchingPod implements AutoCloseable {
 
   void awaitPasses(int count) throws Exception {
     int last = Integer.parseInt(report().textAt("pass")) + count;
-    awaitUntil(
+    Polling.until(
         "pass " + last + " has ended", () -> Integer.parseInt(report().textAt("pass")) >= last);
   }
 

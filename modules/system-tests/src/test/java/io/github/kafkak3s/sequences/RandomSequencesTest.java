@@ -1,22 +1,23 @@
 package io.github.kafkak3s.sequences;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BrokerJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs seeded sequences of events. tools/README.md describes the system properties. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per cluster")
+@Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
+@Timeout(value = 6, unit = TimeUnit.HOURS) // The number of seeds is a parameter.
 class RandomSequencesTest {
   private static final String PROPERTY = "kafka-k3s.sequences";
   private static final int EVENTS = 12;
@@ -37,9 +38,6 @@ class RandomSequencesTest {
 
   @Test
   void noSequenceBreaksAnInvariant() throws Exception {
-    assumeTrue(
-        new ProcessBuilder("sh", "-c", "command -v restic").start().waitFor() == 0,
-        "restic is not on the PATH");
     Path directory = Files.createTempDirectory(
         Files.createDirectories(Path.of("target", "sequences").toAbsolutePath()), "run-");
     List<String> arguments = new ArrayList<>(sequences());

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.sequences;
 
-import java.time.Duration;
-import java.time.Instant;
+import io.github.kafkak3s.Polling;
 import java.util.concurrent.Callable;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** A broken invariant. */
 final class Violation extends Exception {
@@ -30,12 +30,10 @@ final class Violation extends Exception {
 
   /** Polls until the condition holds, and throws a violation if it never does. */
   static void await(String description, Callable<Boolean> condition) throws Exception {
-    Instant deadline = Instant.now().plus(Duration.ofMinutes(4));
-    while (!condition.call()) {
-      if (Instant.now().isAfter(deadline)) {
-        throw new Violation(Kind.TIMEOUT, "still waiting for " + description);
-      }
-      Thread.sleep(100);
+    try {
+      Polling.until(description, condition);
+    } catch (ConditionTimeoutException e) {
+      throw new Violation(Kind.TIMEOUT, "still waiting for " + description);
     }
   }
 }

@@ -1,11 +1,12 @@
 package io.github.kafkak3s.tasks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -104,27 +105,21 @@ class GitOpsPageTest {
             assertEquals(expected, GitOpsPage.fluxDecryptionLine(List.of(text)), text));
   }
 
-  /**
-   * The Argo CD and Flux JSON schemas are not part of this project. If the schemas are not
-   * provided, this test only parses the generated objects.
-   */
   @Test
+  @Requires(Requirement.SCHEMAS)
   void objectsMatchArgoCdAndFluxSchemas() throws Exception {
-    Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
+    Path folder = Path.of(System.getProperty("kafka-k3s.schemas"));
     for (String document : documentsWithPlaceholdersFilled()) {
       YamlNode object = parseYaml(document);
       Path file = folder.resolve("%s_%s.json"
           .formatted(
               object.textAt("apiVersion").replace('/', '_'),
               object.textAt("kind").toLowerCase(Locale.ROOT)));
-      assertTrue(!object.textAt("kind").isEmpty(), document);
-      if (Files.exists(file)) {
-        assertEquals(
-            List.of(),
-            SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
-                .getSchema(Files.readString(file), InputFormat.JSON)
-                .validate(document, InputFormat.YAML));
-      }
+      assertEquals(
+          List.of(),
+          SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+              .getSchema(Files.readString(file), InputFormat.JSON)
+              .validate(document, InputFormat.YAML));
     }
   }
 }

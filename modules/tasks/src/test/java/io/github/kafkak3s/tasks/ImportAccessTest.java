@@ -1,8 +1,8 @@
 package io.github.kafkak3s.tasks;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static io.github.kafkak3s.tasks.ImportedTree.SCRAM;
 import static io.github.kafkak3s.tasks.ImportedTree.SIMPLE;
-import static io.github.kafkak3s.tasks.ImportedTree.assertContains;
 import static io.github.kafkak3s.tasks.ImportedTree.cluster;
 import static io.github.kafkak3s.tasks.ImportedTree.field;
 import static io.github.kafkak3s.tasks.ImportedTree.summaryOf;
@@ -51,7 +51,7 @@ class ImportAccessTest {
             "a.yaml", cluster(SCRAM, authorization) + user("weaver", WRITE))
         .run();
     assertEquals("{weaver: {" + expected + "}}", field(result, "users"));
-    assertContains(summaryOf(result), reported);
+    assertContainsAll(summaryOf(result), reported);
   }
 
   @ParameterizedTest
@@ -71,7 +71,7 @@ class ImportAccessTest {
         .run();
     String acls = expected.isEmpty() ? "" : "acls: [{" + expected + "}], ";
     assertEquals("{weaver: {" + acls + "writes: [threads]}}", field(result, "users"));
-    assertContains(summaryOf(result), reported);
+    assertContainsAll(summaryOf(result), reported);
   }
 
   @ParameterizedTest
@@ -107,7 +107,7 @@ class ImportAccessTest {
     ImportResult result =
         tree.write("a.yaml", manifests.replace("scram-sha-512", "tls")).run();
     assertEquals("{weaver: {writes: [threads]}}", field(result, "users"));
-    assertContains(summaryOf(result), "Users that were not imported");
+    assertContainsAll(summaryOf(result), "Users that were not imported");
   }
 
   @ParameterizedTest

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.tasks;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static io.github.kafkak3s.tasks.ImportedTree.SCRAM;
 import static io.github.kafkak3s.tasks.ImportedTree.SIMPLE;
-import static io.github.kafkak3s.tasks.ImportedTree.assertContains;
 import static io.github.kafkak3s.tasks.ImportedTree.cluster;
 import static io.github.kafkak3s.tasks.ImportedTree.field;
 import static io.github.kafkak3s.tasks.ImportedTree.resource;
@@ -57,7 +57,7 @@ class ImportSummaryTest {
       throws IOException {
     ImportResult result =
         tree.task().importCluster(convertWrongly(value, replacement), tree.root());
-    assertContains(summaryOf(result), expected);
+    assertContainsAll(summaryOf(result), expected);
   }
 
   @ParameterizedTest
@@ -70,7 +70,7 @@ class ImportSummaryTest {
   void failsIfTheConversionAddsAccess(String value, String replacement, String expected)
       throws IOException {
     ImportedCluster widened = convertWrongly(value, replacement);
-    assertContains(
+    assertContainsAll(
         assertThrows(
                 TaskFailureException.class,
                 () -> tree.task().generateAndReport(widened, tree.root()))
@@ -119,8 +119,8 @@ class ImportSummaryTest {
                 + TOPIC.replace("loom", "lom"))
         .run();
     assertEquals("{a: {config: {cleanup.policy: compact,delete}}}", field(result, "topics"));
-    assertContains(summaryOf(result), "KafkaTopic manual, KafkaTopic paused, KafkaTopic young.");
-    assertContains(summaryOf(result), "matches no cluster: KafkaTopic threads (a.yaml).");
+    assertContainsAll(summaryOf(result), "KafkaTopic manual, KafkaTopic paused, KafkaTopic young.");
+    assertContainsAll(summaryOf(result), "matches no cluster: KafkaTopic threads (a.yaml).");
   }
 
   @Test
@@ -132,10 +132,10 @@ class ImportSummaryTest {
     tree.write("kafka/test/kustomization.yaml", "resources: [../base]")
         .write("dye/test/a.yaml", user("tester", ""));
     String text = tree.task().generateKafkaYaml(tree.root(), "kafka/live");
-    assertContains(text, "threads: {partitions: 4");
-    assertContains(text, "weaver: {reads: [threads]");
+    assertContainsAll(text, "threads: {partitions: 4");
+    assertContainsAll(text, "weaver: {reads: [threads]");
     assertFalse(text.contains("tester"), text);
-    assertContains(text, "same name: dye/test/a.yaml");
+    assertContainsAll(text, "same name: dye/test/a.yaml");
   }
 
   @Test
@@ -144,9 +144,9 @@ class ImportSummaryTest {
     tree.write("a/a.yaml", user("weaver, namespace: attic", ""))
         .write("b/a.yaml", USER.replace("weaver", "weaver, namespace: mill") + TOPIC);
     ImportResult result = tree.write("c/a.yaml", TOPIC.replace("4", "6")).run();
-    assertContains(result.kafkaYaml(), "namespace: mill");
-    assertContains(field(result, "users"), "reads: [threads]");
-    assertContains(
+    assertContainsAll(result.kafkaYaml(), "namespace: mill");
+    assertContainsAll(field(result, "users"), "reads: [threads]");
+    assertContainsAll(
         summaryOf(result), "KafkaUser weaver (a/a.yaml), KafkaTopic threads (c/a.yaml).");
   }
 
@@ -160,7 +160,7 @@ class ImportSummaryTest {
               + resource("Other", name, ""));
     }
     ImportResult result = tree.write("a.yaml", CLUSTER).run();
-    assertContains(summaryOf(result), String.join(", ", names));
+    assertContainsAll(summaryOf(result), String.join(", ", names));
     assertTrue(
         result.kafkaYaml().lines().filter(line -> line.strip().startsWith("#")).count() < 40,
         result.kafkaYaml());

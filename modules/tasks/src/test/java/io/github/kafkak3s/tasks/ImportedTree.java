@@ -90,8 +90,4 @@ record ImportedTree(Path root) {
         ? "unset"
         : CommentedYamlWriter.toFlowStyle(YamlTrees.toSortedTree(value)).replace("\"", "");
   }
-
-  static void assertContains(String text, String part) {
-    assertTrue(text.contains(part), () -> part + " is missing from\n" + text);
-  }
 }

@@ -2,9 +2,10 @@ package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.Kustomize;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +24,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Tests that {@code kubectl kustomize} outputs exactly the objects in a bundle's files. */
+@Requires(Requirement.KUBECTL)
 class KustomizeTest {
-  @BeforeEach
-  void assumeKubectlIsInstalled() {
-    assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
-  }
-
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
   void buildsBundleUnchanged(Path bundle) throws Exception {

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import java.io.IOException;
@@ -15,14 +16,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the provisioner's probes in a shell, and its alerts in Prometheus's rule tester. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "runs the probes of a Linux container")
+@Requires(Requirement.LINUX)
 class ProvisionerHealthTest {
   private static final List<RenderedObject> OBJECTS = Renderer.render(
       Clusters.minimalCluster(
@@ -63,8 +62,8 @@ class ProvisionerHealthTest {
   }
 
   @Test
+  @Requires(Requirement.PROMTOOL)
   void alertsTellHeldChangesFromFailedRevocations() throws Exception {
-    assumeTrue(run("command -v promtool") == 0, "promtool is not on the PATH");
     Map<String, Object> rules = PatchApplierTest.treeOfFile(OBJECTS, "kafka-prometheusrule.yaml");
     Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules.get("spec")));
     Files.copy(

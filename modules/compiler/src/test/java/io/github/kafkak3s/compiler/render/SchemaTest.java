@@ -3,12 +3,13 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,16 +31,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * custom resources. There is no schema for Gateways; in {@code GatewayE2E}, the API server
  * validates them.
  */
+@Requires(Requirement.SCHEMAS)
 class SchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
-
-  @BeforeEach
-  void assumeSchemasAreAvailable() {
-    assumeTrue(
-        Files.isDirectory(schemaDirectory().resolve("k8s-1.36")),
-        "-Dkafka-k3s.schemas names no folder");
-  }
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
@@ -72,7 +66,7 @@ class SchemaTest {
   }
 
   private static Path schemaDirectory() {
-    return Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
+    return Path.of(System.getProperty("kafka-k3s.schemas"));
   }
 
   private static List<Path> listReleaseDirectories() throws IOException {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
@@ -64,6 +66,7 @@ class SecretDirectoryTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void firstRunCreatesAllSecretsWithOwnerOnlyPermissions() throws Exception {
     SecretDirectory.Result result = generateSecrets(SecuredCluster.withUsers("shop", "billing"));
     assertEquals(
@@ -119,6 +122,7 @@ class SecretDirectoryTest {
    * existing clients keep working.
    */
   @Test
+  @Requires(Requirement.POSIX)
   void usesProvidedPasswordInAllClientFiles() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "scada");
     String own = "pa\"ss\\w=#'ö d";
@@ -271,6 +275,7 @@ class SecretDirectoryTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void requiresFetchingExistingCaOnAnotherMachine() throws Exception {
     generateSecrets(SecuredCluster.withUsers("shop"));
     String authority = Files.readString(committedCaPath());
@@ -364,6 +369,7 @@ class SecretDirectoryTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void followsSymlinkAndKeepsConflictingFile() throws Exception {
     Path elsewhere = Files.createDirectory(temporary.resolve("elsewhere"));
     Files.createDirectories(directory().getParent());

@@ -1,8 +1,9 @@
 package io.github.kafkak3s.core.yaml;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that Kustomize, which uses a different YAML parser, reads the written strings unchanged.
- * Skipped if kubectl is not on the PATH.
  */
+@Requires(Requirement.KUBECTL)
 class KustomizeRoundTripTest {
   /** Characters that Kustomize 5.5 to 5.8 cannot round-trip, however they are escaped. */
   private static final Pattern UNSUPPORTED_CHARACTERS =
@@ -101,16 +102,10 @@ class KustomizeRoundTripTest {
         """);
     Path out = directory.resolve("out");
     Path err = directory.resolve("err");
-    Process kubectl;
-    try {
-      kubectl = new ProcessBuilder("kubectl", "kustomize", directory.toString())
-          .redirectOutput(out.toFile())
-          .redirectError(err.toFile())
-          .start();
-    } catch (IOException e) {
-      assumeTrue(false, "kubectl is not on the PATH");
-      throw e;
-    }
+    Process kubectl = new ProcessBuilder("kubectl", "kustomize", directory.toString())
+        .redirectOutput(out.toFile())
+        .redirectError(err.toFile())
+        .start();
     int status = kubectl.waitFor();
     assertEquals("", Files.readString(err));
     assertEquals(0, status);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
@@ -90,6 +92,7 @@ class YamlSourceTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void reportsMissingFileDirectoryAndSymlinkLoop() throws IOException {
     Files.createDirectory(directory.resolve("dir"));
     Files.createSymbolicLink(directory.resolve("loop"), directory.resolve("loop"));

@@ -3,6 +3,8 @@ package io.github.kafkak3s.brokers.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,16 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the readiness probe script in the images' shells, with a stub for {@code kafka-topics}. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
+@Requires({Requirement.LINUX, Requirement.DASH, Requirement.BUSYBOX, Requirement.BASH})
 class InSyncScriptTest {
   private static final String UNRELATED_PARTITIONS = """
       \tTopic: orders\tPartition: 0\tLeader: 7\tReplicas: 7,1,12\tIsr: 7,12\tElr: \tLastKnownElr:\s
@@ -43,10 +42,8 @@ class InSyncScriptTest {
   Path directory;
 
   static Stream<Shell> shells() throws IOException {
-    Optional<Shell> bash = Files.exists(Path.of("/bin/bash"))
-        ? Optional.of(new Shell(List.of("/bin/bash", "--posix"), "/usr/bin:/bin"))
-        : Optional.empty();
-    return Stream.of(Shell.dash(), Shell.busybox(), bash).flatMap(Optional::stream);
+    Shell bash = new Shell(List.of("bash", "--posix"), "/usr/bin:/bin");
+    return Stream.of(Shell.dash(), Shell.busybox(), bash);
   }
 
   /** A simulated pod whose Kafka node ID (2) differs from its ordinal (0). */

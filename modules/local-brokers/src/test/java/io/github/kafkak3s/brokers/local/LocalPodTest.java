@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.nio.file.Files;
@@ -13,14 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the pod lifecycle with shell scripts in place of Kafka. */
-@EnabledOnOs(
-    value = {OS.LINUX, OS.MAC},
-    disabledReason = "runs /bin/sh")
+@Requires(Requirement.POSIX)
 class LocalPodTest {
   @TempDir
   Path directory;
@@ -77,9 +76,7 @@ class LocalPodTest {
   }
 
   private static void awaitDown(LocalPod pod) throws Exception {
-    while (pod.state() != State.DOWN) {
-      Thread.sleep(10);
-    }
+    Polling.until(pod::state, State.DOWN::equals);
   }
 
   private ClassArchive disabledClassArchive() throws Exception {
@@ -189,9 +186,7 @@ class LocalPodTest {
     String script = "trap 'echo asked; exit 3' TERM; echo ready; while :; do sleep 0.05; done";
     withPod(FormatStep.NONE, script, pod -> {
       pod.start();
-      while (!Files.readString(pod.log()).contains("ready")) {
-        Thread.sleep(10);
-      }
+      Polling.until(() -> Files.readString(pod.log()), log -> log.contains("ready"));
       pod.terminate();
       awaitDown(pod);
       assertEquals(Optional.of(3), pod.exitCode());

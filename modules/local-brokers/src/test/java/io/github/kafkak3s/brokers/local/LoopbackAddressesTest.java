@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Tests that concurrent runs, and the pods within a run, get distinct loopback addresses. */
 class LoopbackAddressesTest {
   @Test
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+  @Requires(Requirement.LINUX)
   void assignsDistinctAddressesAcrossPodsAndRuns() throws Exception {
     try (LoopbackAddresses one = LoopbackAddresses.reserve(2);
         LoopbackAddresses other = LoopbackAddresses.reserve(2)) {
@@ -38,7 +38,7 @@ class LoopbackAddressesTest {
   }
 
   @Test
-  @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+  @Requires(Requirement.LINUX)
   void reservationAvoidsCommonKafkaPorts() throws Exception {
     for (int port : List.of(9092, 9093, 19092, 29092, 29093)) {
       Optional<ServerSocket> container = LoopbackAddresses.tryBind("0.0.0.0", port);

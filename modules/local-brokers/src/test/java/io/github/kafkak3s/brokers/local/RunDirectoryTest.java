@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that only directories with this plugin's marker file are emptied. */
@@ -75,6 +75,7 @@ class RunDirectoryTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void deletesLeftoversOfDeadRun() throws Exception {
     Path outside = Files.writeString(root.resolve("outside"), "stays");
     Path directory = createLeftoverDirectory(HEADER, DEAD_OWNER_LINE);
@@ -123,9 +124,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(
-      value = {OS.LINUX, OS.MAC},
-      disabledReason = "removes files that are open")
+  @Requires(Requirement.POSIX)
   void losesOwnershipWhenDirectoryIsDeleted() throws Exception {
     Path directory = root.resolve("target/local");
     try (RunDirectory run = RunDirectory.acquire(directory)) {
@@ -174,9 +173,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(
-      value = {OS.LINUX, OS.MAC},
-      disabledReason = "runs sleep")
+  @Requires(Requirement.POSIX)
   void rejectsDirectoryOfLiveOwnerWithoutLock() throws Exception {
     Process owner = new ProcessBuilder("sleep", "600").start();
     try {

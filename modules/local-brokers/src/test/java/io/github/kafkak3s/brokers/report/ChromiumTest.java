@@ -4,22 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
+import io.github.kafkak3s.Executables;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the HTML report in Chromium. Skipped if Chromium is not installed. */
-@EnabledIf("isInstalled")
+/** Tests the HTML report in Chromium. */
+@Requires(Requirement.CHROMIUM)
 class ChromiumTest {
   private static final String PROGRAM = "chromium";
   private static final long TIMEOUT_SECONDS = 120;
@@ -27,26 +26,13 @@ class ChromiumTest {
   @TempDir
   Path directory;
 
-  static boolean isInstalled() {
-    return findChromium().isPresent();
-  }
-
-  private static Optional<Path> findChromium() {
-    return Stream.of(
-            Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator))
-        .filter(entry -> !entry.isEmpty())
-        .map(entry -> Path.of(entry, PROGRAM))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
   /** Opens a page, asserts that the browser console stays empty and returns Chromium's output. */
   private String openInChromium(Path page, String... options)
       throws IOException, InterruptedException {
     Path out = directory.resolve("out");
     Path log = directory.resolve("log");
     List<String> command = new ArrayList<>(List.of(
-        findChromium().orElseThrow().toString(),
+        Executables.find(PROGRAM).orElseThrow().toString(),
         "--headless",
         "--disable-gpu",
         "--disable-quic",

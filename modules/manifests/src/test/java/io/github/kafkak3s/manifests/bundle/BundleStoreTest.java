@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.FaultyFileSystem.Operation;
@@ -259,6 +261,7 @@ class BundleStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"deploy", "deploy/dev", "deploy/dev/a.yaml", "deploy/images.txt"})
+  @Requires(Requirement.POSIX)
   void rejectsSymlinkRegardlessOfTarget(String path) throws IOException {
     Path target = project.resolve("elsewhere");
     for (boolean toDirectory : new boolean[] {true, false}) {
@@ -283,6 +286,7 @@ class BundleStoreTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void keepsUnrelatedSymlinks() throws IOException {
     writeOutput(compiledOutput("one", "dev"));
     Path elsewhere =
@@ -297,6 +301,7 @@ class BundleStoreTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void allowsSymlinkAsParentOfOutputDirectory() throws IOException {
     Path link = Files.createSymbolicLink(
         project.resolve("link"), Files.createDirectory(project.resolve("real")));

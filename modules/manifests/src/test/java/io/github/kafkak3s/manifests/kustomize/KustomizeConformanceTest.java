@@ -2,11 +2,12 @@ package io.github.kafkak3s.manifests.kustomize;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Kustomize;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -31,7 +32,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * kustomize}. If the results differ, {@code lint} must report either an unsupported feature or the
  * reason why Kustomize fails.
  */
+@Requires(Requirement.KUBECTL)
 class KustomizeConformanceTest {
   /** A comma-separated list of extra directories with kustomizations to compare. */
   private static final String EXTRA_DIRECTORIES =
@@ -56,11 +57,6 @@ class KustomizeConformanceTest {
     GAP,
     /** The linter and Kustomize both reject the kustomization. */
     REJECTED
-  }
-
-  @BeforeEach
-  void assumeKubectlIsInstalled() {
-    assumeTrue(Kustomize.isAvailable(), "kubectl is not installed");
   }
 
   /** Compares each directory under {@code kustomize}, including its overlays. */
@@ -113,9 +109,10 @@ class KustomizeConformanceTest {
 
   /** Compares every kustomization in the extra directories and prints a count for each outcome. */
   @TestFactory
+  @Requires(Requirement.KUSTOMIZATIONS)
   Stream<DynamicTest> matchesKustomizeForExtraDirectories() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (String root : EXTRA_DIRECTORIES.isEmpty() ? new String[0] : EXTRA_DIRECTORIES.split(",")) {
+    for (String root : EXTRA_DIRECTORIES.split(",")) {
       Map<Outcome, Integer> counts = new TreeMap<>();
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         files

@@ -1,19 +1,19 @@
 package io.github.kafkak3s.manifests.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the simulated {@code sed} and {@code grep} with the GNU and BusyBox implementations. */
+@Requires({Requirement.LINUX, Requirement.BUSYBOX})
 class RealFiltersTest {
   private static final String TEMPLATE =
       "broker.id=0\nlisteners=A://${HOST}:9092\nmarks=a$b^c{HOST}|a|b+\n";
@@ -56,16 +56,15 @@ class RealFiltersTest {
         .run(text, ShellFlags.NONE, List.of(), input)
         .environment()
         .get("OUT");
-    for (String home : List.of("/bin/", "/bin/busybox ")) {
-      assumeTrue(Files.exists(Path.of(home.strip())), home);
-      String real = "sed() { %1$ssed \"$@\"; }\ngrep() { %1$sgrep \"$@\"; }\n".formatted(home)
+    for (String launcher : List.of("command ", "busybox ")) {
+      String real = "sed() { %1$ssed \"$@\"; }\ngrep() { %1$sgrep \"$@\"; }\n".formatted(launcher)
           + script
           + "printf '%s' \"$OUT\"";
       Process process =
           new ProcessBuilder("sh", "-c", real).redirectErrorStream(true).start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       process.waitFor();
-      assertEquals(ShellText.of(output), ours, home);
+      assertEquals(ShellText.of(output), ours, launcher);
     }
   }
 }

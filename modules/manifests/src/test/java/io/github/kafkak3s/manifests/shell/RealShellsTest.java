@@ -1,14 +1,16 @@
 package io.github.kafkak3s.manifests.shell;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code -Dkafka-k3s.shells.scripts=20000 -Dkafka-k3s.shells.seed=7} to try more or different
  * scripts.
  */
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class RealShellsTest {
   private static final int SCRIPTS_PER_SHELL = Integer.getInteger("kafka-k3s.shells.scripts", 40);
@@ -68,7 +71,7 @@ class RealShellsTest {
   @EnumSource
   void matchesRealShellOnGeneratedScripts(ShellVariant shell)
       throws IOException, InterruptedException {
-    assumeTrue(isInstalled(shell.command.get(0)), shell.command.get(0));
+    Requirement.valueOf(shell.command.get(0).toUpperCase(Locale.ROOT)).check();
     Random seeds = new Random(SEED);
     int compared = 0;
     for (int i = 0; i < SCRIPTS_PER_SHELL; i++) {
@@ -148,10 +151,6 @@ class RealShellsTest {
   private static boolean matchesSimulatedText(String raw, String concreteText) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;
     return PartlyKnownTextTest.isPossibleValue(lines.replace("\n\0\n", "\n\0"), concreteText);
-  }
-
-  private static boolean isInstalled(String program) {
-    return Stream.of("/bin/", "/usr/bin/").anyMatch(path -> Files.exists(Path.of(path + program)));
   }
 
   private static Map<String, String> runInRealShell(

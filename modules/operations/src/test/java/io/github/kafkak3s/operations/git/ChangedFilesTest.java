@@ -2,6 +2,8 @@ package io.github.kafkak3s.operations.git;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Requires(Requirement.POSIX)
 class ChangedFilesTest {
   @Test
   void parsesOldContentOfEachFile() {

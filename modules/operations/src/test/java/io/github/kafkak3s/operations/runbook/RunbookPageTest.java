@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.runbook;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,12 +39,6 @@ class RunbookPageTest {
 
   private static String adaptedPage(String name, String bundle, String pod) throws IOException {
     return RunbookPage.adaptRunbook(name, page(name), cluster(bundle), Optional.ofNullable(pod));
-  }
-
-  private static void assertContainsAll(String text, String... parts) {
-    for (String part : parts) {
-      assertTrue(text.contains(part), () -> part + "\nis not in\n" + text);
-    }
   }
 
   @ParameterizedTest

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.Compilation;
@@ -390,9 +390,5 @@ class BackupsTest {
       lines.add(problem.severity().label() + ": " + String.join("\n", problem.formatLines()));
     }
     return String.join("\n", lines) + "\n";
-  }
-
-  private static void assertContains(String expected, String output) {
-    assertTrue(output.contains(expected), output);
   }
 }

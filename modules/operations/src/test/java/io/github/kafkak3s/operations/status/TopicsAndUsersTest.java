@@ -1,8 +1,8 @@
 package io.github.kafkak3s.operations.status;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
@@ -357,9 +357,5 @@ class TopicsAndUsersTest {
 
   private static String messages(CommittedManifests committed, String state) throws Exception {
     return cluster(committed, state).statusMessages();
-  }
-
-  private static void assertContains(String expected, String output) {
-    assertTrue(output.contains(expected), output);
   }
 }

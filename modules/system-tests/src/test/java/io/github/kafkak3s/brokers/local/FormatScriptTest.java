@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -14,13 +16,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs the generated format script in the shells of both images and tests when it formats a disk.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
+@Requires({Requirement.LINUX, Requirement.DASH, Requirement.BUSYBOX})
 @Tag("slow")
 class FormatScriptTest {
   private static final String BOOTSTRAP_DISABLED = "bootstrap=false\n";
@@ -43,7 +42,7 @@ class FormatScriptTest {
   Path directory;
 
   static Stream<Shell> shells() throws IOException {
-    return Stream.of(Shell.dash(), Shell.busybox()).flatMap(Optional::stream);
+    return Stream.of(Shell.dash(), Shell.busybox());
   }
 
   /** A pod's format script and input files, rewritten to use local paths. */

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
@@ -21,8 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * topics and users. Use {@code -Dkafka-k3s.imported=strimzi} to run only the files with that name
  * prefix.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("all-releases")
 class ImportedAllReleasesTest {
   private static final long TIMEOUT_SECONDS = 300;

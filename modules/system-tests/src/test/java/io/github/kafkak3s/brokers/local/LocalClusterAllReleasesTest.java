@@ -2,6 +2,8 @@ package io.github.kafkak3s.brokers.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -10,14 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that local pods of each topology become ready, stop on SIGTERM and restart. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("all-releases")
 class LocalClusterAllReleasesTest {
   @TempDir

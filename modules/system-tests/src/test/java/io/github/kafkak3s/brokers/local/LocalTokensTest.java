@@ -3,6 +3,7 @@ package io.github.kafkak3s.brokers.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.SampleBundles;
@@ -39,9 +40,7 @@ class LocalTokensTest {
           () -> cluster.untestedParts().toString());
       LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
-      while (!provisioner.isDone()) {
-        Thread.sleep(100);
-      }
+      Polling.until("the provisioner is done", provisioner::isDone);
       provisioner.stopAndGetChanges();
       Path log = run.resolve("client.log");
       try (LoopbackClient client = new LoopbackClient(

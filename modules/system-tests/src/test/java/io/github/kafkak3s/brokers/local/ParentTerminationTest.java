@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.PodHandle.State;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -18,14 +20,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that no child process survives when the JVM that runs a cluster is terminated or killed.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "reads the command lines of processes")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class ParentTerminationTest {
   private static final long TIMEOUT_SECONDS = 120;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,10 +59,7 @@ class ProvisionerTest {
           cluster.untestedParts().toString());
       LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
-      while (!provisioner.isDone() && System.nanoTime() < end) {
-        Thread.sleep(100);
-      }
+      Polling.until("the provisioner is done", provisioner::isDone);
       List<String> changes = provisioner.stopAndGetChanges();
       assertTrue(
           changes.containsAll(List.of(

@@ -2,6 +2,7 @@ package io.github.kafkak3s.brokers.local;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,7 +35,6 @@ class ReloadedCertificateTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  @Timeout(900)
   void brokerReloadsKeyAfterEachChange(String release) throws Exception {
     ManifestModel bundle = LocalBundles.loadModel(SampleBundles.bundle("metrics", release));
     try (LocalCluster cluster = LocalCluster.prepare(
@@ -63,8 +62,6 @@ class ReloadedCertificateTest {
 
   private static void awaitTextInFile(Path file, String text)
       throws IOException, InterruptedException {
-    while (!Files.readString(file).contains(text)) {
-      Thread.sleep(200);
-    }
+    Polling.until(() -> Files.readString(file), content -> content.contains(text));
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
@@ -26,8 +28,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the mode in which pods share 127.0.0.1 and use separate ports. */
@@ -193,9 +193,7 @@ class SharedAddressNetworkTest {
   }
 
   @Test
-  @EnabledOnOs(
-      value = {OS.LINUX, OS.MAC},
-      disabledReason = "removes files that are open")
+  @Requires(Requirement.POSIX)
   void closeAfterMavenCleanKeepsFilesOfNextRun() throws Exception {
     LocalCluster cleaned = prepareCluster("single", "4.3.1", false);
     RunDirectory.deleteRecursively(directory);
@@ -210,9 +208,7 @@ class SharedAddressNetworkTest {
   }
 
   @Test
-  @EnabledOnOs(
-      value = {OS.LINUX, OS.MAC},
-      disabledReason = "removes files that are open")
+  @Requires(Requirement.POSIX)
   void closeAfterMavenCleanDeletesLeftoverFiles() throws Exception {
     LocalCluster cleaned = prepareCluster("single", "4.3.1", false);
     RunDirectory.deleteRecursively(directory);

@@ -2,8 +2,9 @@ package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
@@ -15,7 +16,6 @@ import io.github.kafkak3s.brokers.local.UserClient;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -117,9 +117,7 @@ class MetricsAllReleasesTest {
   /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
   private void runMonitoredScenario(String release, boolean isSingleNode, Scenario scenario)
       throws Exception {
-    assumeTrue(
-        Files.isExecutable(MonitoringFixture.BINARIES_DIRECTORY.resolve("prometheus")),
-        "-Dkafka-k3s.metrics names no directory with otelcol-contrib and prometheus");
+    Requirement.METRICS_PROGRAMS.check();
     Path files = SampleBundles.bundle("metrics", release);
     ManifestModel bundle = LocalBundles.loadModel(files);
     try (LocalCluster cluster = LocalCluster.prepare(
@@ -143,9 +141,7 @@ class MetricsAllReleasesTest {
 
   private static void runProvisioner(ManifestModel bundle, LocalCluster cluster) throws Exception {
     Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
-    while (!provisioner.isDone()) {
-      Thread.sleep(100);
-    }
+    Polling.until("the provisioner is done", provisioner::isDone);
     provisioner.stopAndGetChanges();
   }
 

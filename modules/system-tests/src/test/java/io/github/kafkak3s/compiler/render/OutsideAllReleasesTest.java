@@ -2,6 +2,8 @@ package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.Reproduces;
@@ -10,14 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests that external clients, which cannot resolve cluster DNS names, can bootstrap, produce and
  * consume through the advertised addresses, both before and after a rolling update.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("all-releases")
 class OutsideAllReleasesTest {
   private static final int RECORDS = 200;

@@ -3,19 +3,19 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.Runbook;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Tests that the generated files and Secrets give users exactly the access declared in kafka.yaml.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 public class SecuredClusterTest {
   private static final String SINGLE_NODE_KAFKA_YAML = """

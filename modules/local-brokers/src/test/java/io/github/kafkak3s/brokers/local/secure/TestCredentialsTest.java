@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -39,8 +41,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TestCredentialsTest {
@@ -471,7 +471,7 @@ class TestCredentialsTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @Requires(Requirement.POSIX)
   void secretFilesAreOwnerOnly() throws Exception {
     ManifestModel bundle = securedBundleWith();
     try (TestCredentials credentials = credentials(bundle)) {

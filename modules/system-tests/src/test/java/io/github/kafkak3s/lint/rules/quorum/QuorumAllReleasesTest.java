@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.quorum;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,12 +23,6 @@ public class QuorumAllReleasesTest {
     BareNode.ProcessResult ended = node.awaitExit();
     assertEquals(1, ended.exitCode(), ended::toString);
     assertFalse(node.acceptsConnections(BareNodes.CLIENT_PORT));
-  }
-
-  private static void assertContains(String text, String log) {
-    assertTrue(
-        log.contains(text),
-        () -> "expected: " + text + "\n" + log.substring(Math.max(0, log.length() - 4_000)));
   }
 
   @Reproduces("KK2101")

@@ -1,9 +1,11 @@
 package io.github.kafkak3s.lint.rules.replication;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
@@ -19,10 +21,6 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("all-releases")
 public class ReplicationAllReleasesTest {
-  private static void assertContains(String text, String actual) {
-    assertTrue(actual.contains(text), () -> "expected: " + text + "\n" + actual);
-  }
-
   /** Starts two brokers and a controller (node 2), all with the given extra config lines. */
   private static List<BareNode> startTwoBrokers(BareNodes nodes, String... lines) throws Exception {
     nodes
@@ -65,15 +63,7 @@ public class ReplicationAllReleasesTest {
 
   private static void awaitIsr(LoopbackClient client, String topic, Set<Integer> expected)
       throws Exception {
-    Set<Integer> isr = Set.of();
-    for (int i = 0; i < 300; i++) {
-      isr = client.partitions(topic).get(0).inSync();
-      if (isr.equals(expected)) {
-        return;
-      }
-      Thread.sleep(100);
-    }
-    assertEquals(expected, isr);
+    Polling.until(() -> client.partitions(topic).get(0).inSync(), expected::equals);
   }
 
   @Reproduces("KK3501")

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,12 +25,6 @@ public class SecurityAllReleasesTest {
       "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   private static final char[] KEY_STORE_PASSWORD = "secret".toCharArray();
-
-  private static void assertContains(String text, String actual) {
-    assertTrue(
-        actual.contains(text),
-        () -> "expected: " + text + "\n" + actual.substring(Math.max(0, actual.length() - 4_000)));
-  }
 
   private static PropertiesLines configWithAuthorizer(BareNodes nodes) {
     return nodes.combinedNodeConfig(0, 0).with("authorizer.class.name", STANDARD_AUTHORIZER_CLASS);
