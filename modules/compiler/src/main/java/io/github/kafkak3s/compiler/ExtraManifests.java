@@ -16,6 +16,9 @@ import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.nio.file.PathMatcher;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -142,7 +146,7 @@ final class ExtraManifests {
   }
 
   private SortedSet<Path> findMatchingFiles(Located<String> pattern, Findings findings) {
-    SortedSet<Path> found = new TreeSet<>();
+    SortedSet<Path> found = new TreeSet<>(Comparator.comparing(this::relativeName));
     String text = pattern.value();
     List<String> segments = List.of(text.split("/", -1));
     if (text.contains("\\") || segments.contains("..") || segments.contains("")) {
@@ -154,7 +158,7 @@ final class ExtraManifests {
       return found;
     }
     try {
-      PathMatcher matcher = directory.getFileSystem().getPathMatcher("glob:" + text);
+      PathMatcher matcher = portableMatcher(text);
       collectMatchingFiles(literalPrefix(segments), matcher, found);
     } catch (IOException e) {
       findings.add(
@@ -186,6 +190,21 @@ final class ExtraManifests {
     return found;
   }
 
+  /**
+   * Returns a case-sensitive matcher. The default file system ignores case on Windows, whereas the
+   * JDK's own file system has the same rules on every platform.
+   */
+  private PathMatcher portableMatcher(String glob) {
+    FileSystem portable = FileSystems.getFileSystem(URI.create("jrt:/"));
+    PathMatcher matcher = portable.getPathMatcher("glob:" + glob);
+    return file -> matcher.matches(portable.getPath(relativeName(file)));
+  }
+
+  /** Returns a file's name as patterns see it. Unlike paths, names sort alike on every platform. */
+  private String relativeName(Path file) {
+    return directory.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
+  }
+
   private Path literalPrefix(List<String> segments) {
     Path prefix = directory;
     for (String segment : segments.subList(0, segments.size() - 1)) {
@@ -213,7 +232,7 @@ final class ExtraManifests {
 
       @Override
       public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
-        if (matcher.matches(directory.relativize(path))) {
+        if (matcher.matches(path)) {
           found.add(path);
         }
         return found.size() > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;

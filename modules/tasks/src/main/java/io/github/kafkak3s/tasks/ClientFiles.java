@@ -3,8 +3,10 @@ package io.github.kafkak3s.tasks;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.LocalPod;
+import io.github.kafkak3s.brokers.local.Windows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,7 +34,7 @@ final class ClientFiles {
       for (String listener : cluster.bootstrapServers().keySet()) {
         Path options = cluster.writeClientProperties(listener);
         if (!Files.exists(client)) {
-          Files.copy(options, client);
+          Files.copy(options, client, StandardCopyOption.COPY_ATTRIBUTES);
         }
       }
       writePodList();
@@ -51,14 +53,21 @@ final class ClientFiles {
           .ifPresent(pid -> text.append(pod.name()).append(".pid=").append(pid).append('\n'));
     }
     if (!text.toString().equals(pods)) {
-      pods = text.toString();
       Path whole = directory.resolve(PODS_PROPERTIES_FILE + ".new");
-      Files.writeString(whole, pods, StandardCharsets.ISO_8859_1);
-      Files.move(
-          whole,
-          directory.resolve(PODS_PROPERTIES_FILE),
-          StandardCopyOption.REPLACE_EXISTING,
-          StandardCopyOption.ATOMIC_MOVE);
+      Files.writeString(whole, text, StandardCharsets.ISO_8859_1);
+      try {
+        Files.move(
+            whole,
+            directory.resolve(PODS_PROPERTIES_FILE),
+            StandardCopyOption.REPLACE_EXISTING,
+            StandardCopyOption.ATOMIC_MOVE);
+        pods = text.toString();
+      } catch (FileSystemException e) {
+        // Windows cannot replace the file while a test reads it. The next call tries again.
+        if (!Windows.isCurrentSystem()) {
+          throw e;
+        }
+      }
     }
   }
 

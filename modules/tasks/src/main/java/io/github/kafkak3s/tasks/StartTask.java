@@ -8,6 +8,7 @@ import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
 import io.github.kafkak3s.brokers.local.RejectedStateException;
 import io.github.kafkak3s.brokers.local.SavedState;
+import io.github.kafkak3s.brokers.local.Windows;
 import io.github.kafkak3s.brokers.local.secure.TestCredentials;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -171,6 +172,9 @@ public record StartTask(
         + (size == 1 ? " pod" : " pods")
         + (isOneForAll ? " instead of " + all + ", with replication factors limited to 1" : ""));
     local.untestedParts().forEach(each -> log.info("Not reproduced locally: " + each));
+    if (Windows.isCurrentSystem()) {
+      log.warn(Windows.KAFKA_LIMITATION);
+    }
     for (LocalChange each : local.localChanges()) {
       log.debug("%s = %s in place of %s (%s)"
           .formatted(each.subject(), each.to(), each.from(), each.reason()));

@@ -6,8 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryFlag;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /** A directory for secrets. Its files are created with owner-only permissions. */
 public final class PrivateDirectory {
@@ -22,6 +28,7 @@ public final class PrivateDirectory {
     Files.createDirectories(path.getParent());
     if (!Files.isDirectory(path)) {
       Files.createDirectory(path, permissionAttributes(path, "rwx------"));
+      restrictAclToOwner(path, AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
     }
     PrivateDirectory directory = new PrivateDirectory(path);
     if (!Files.exists(directory.pathOf(".gitignore"))) {
@@ -57,6 +64,7 @@ public final class PrivateDirectory {
     Files.deleteIfExists(temporary);
     try {
       Files.createFile(temporary, permissionAttributes(temporary, "rw-------"));
+      restrictAclToOwner(temporary);
       Files.write(temporary, content, StandardOpenOption.WRITE);
       Files.move(temporary, pathOf(name), options);
     } finally {
@@ -71,5 +79,18 @@ public final class PrivateDirectory {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
         }
         : new FileAttribute<?>[0];
+  }
+
+  /** Replaces the inherited ACL on Windows, which has no POSIX permissions. */
+  private static void restrictAclToOwner(Path path, AclEntryFlag... flags) throws IOException {
+    AclFileAttributeView view = Files.getFileAttributeView(path, AclFileAttributeView.class);
+    if (view != null && Files.getFileStore(path).supportsFileAttributeView("acl")) {
+      view.setAcl(List.of(AclEntry.newBuilder()
+          .setType(AclEntryType.ALLOW)
+          .setPrincipal(view.getOwner())
+          .setPermissions(AclEntryPermission.values())
+          .setFlags(flags)
+          .build()));
+    }
   }
 }

@@ -59,13 +59,22 @@ final class ClassArchive {
   ClassArchive(KafkaJars jars, Path scratch, boolean createIfMissing, String workload) {
     // Disable the archive if the class path contains a directory, because the JVM can only archive
     // classes from jars and would exit.
-    this.directory =
-        jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
+    this.directory = jars.archives()
+        .filter(each -> hasBaseArchive())
+        .filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
     this.key = computeCacheKey(jars.classPath(), workload);
     this.archive = directory.flatMap(this::findValidArchive);
     this.recorded = scratch.resolve("classes" + SUFFIX);
     this.isRecording =
         new AtomicBoolean(directory.isEmpty() || archive.isPresent() || !createIfMissing);
+  }
+
+  /**
+   * Returns whether the JDK has loaded its default archive. Without it, JDK 17 exits if it is told
+   * to record classes.
+   */
+  private static boolean hasBaseArchive() {
+    return System.getProperty("java.vm.info", "").contains("sharing");
   }
 
   /**

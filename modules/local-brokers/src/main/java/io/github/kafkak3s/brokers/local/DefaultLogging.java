@@ -23,6 +23,15 @@ record DefaultLogging(Path file, boolean log4j2) {
   }
 
   String jvmOption() {
-    return log4j2 ? "-Dlog4j2.configurationFile=" + file : "-Dlog4j.configuration=" + file.toUri();
+    return log4j2
+        ? "-Dlog4j2.configurationFile=" + log4j2Location(file)
+        : "-Dlog4j.configuration=" + file.toUri();
+  }
+
+  /** Formats the path of a configuration file for Log4j 2, which splits its option at commas. */
+  static String log4j2Location(Path file) {
+    return file.toString().contains(",")
+        ? file.toUri().toString().replace(",", "%2C")
+        : file.toString();
   }
 }

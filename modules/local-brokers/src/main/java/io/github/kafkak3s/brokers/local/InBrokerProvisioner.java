@@ -48,6 +48,9 @@ public final class InBrokerProvisioner {
     if (state.isEmpty()) {
       return List.of();
     }
+    if (Windows.isCurrentSystem()) {
+      rejectTopicDeletion(state);
+    }
     LocalPod broker = brokers()
         .filter(pod -> pod.state() == PodHandle.State.READY)
         .findFirst()
@@ -63,6 +66,16 @@ public final class InBrokerProvisioner {
           result, Files.exists(output) ? Files.readAllLines(output) : List.of());
     } catch (IOException e) {
       throw new LocalException("The provisioner cannot run in " + broker.name() + ": " + e, e);
+    }
+  }
+
+  private void rejectTopicDeletion(StateFile state) throws RejectedStateException {
+    Set<String> existing = cluster.topicsOnDisks();
+    for (StateLine topic : state.lines(Kind.TOPIC)) {
+      if (topic.isAbsent() && existing.contains(topic.name())) {
+        throw new RejectedStateException("The topic \"%s\" cannot be deleted. %s"
+            .formatted(topic.name(), Windows.KAFKA_LIMITATION));
+      }
     }
   }
 

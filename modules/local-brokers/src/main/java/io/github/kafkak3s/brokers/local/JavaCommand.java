@@ -3,6 +3,8 @@ package io.github.kafkak3s.brokers.local;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,11 +53,23 @@ record JavaCommand(String executable, Path classPath, Path tempDirectory, ClassA
     Path file = directory.resolve("classpath");
     // Escape backslashes, because they are escape characters inside quotes (see "Command-Line
     // Argument Files" in the java man page).
-    Files.writeString(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
+    writeArgumentFile(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
     Path scratch = Files.createDirectories(directory.resolve("tmp"));
     ClassArchive archive = new ClassArchive(kafka, scratch, createArchive, workload);
     return new JavaCommand(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), file, scratch, archive);
+  }
+
+  /** Writes a file in the encoding of the launcher, which is the system code page on Windows. */
+  private static void writeArgumentFile(Path file, String text) throws IOException {
+    Charset charset = Windows.isCurrentSystem()
+        ? Charset.forName(System.getProperty("native.encoding"))
+        : StandardCharsets.UTF_8;
+    if (!charset.newEncoder().canEncode(text)) {
+      throw new IOException("The path of the local Maven repository has characters outside "
+          + charset + ". Set maven.repo.local to another directory");
+    }
+    Files.writeString(file, text, charset);
   }
 
   /**

@@ -157,7 +157,8 @@ record JvmOptions(
       String path = word.substring(equals + 1).replaceFirst("^file:/*", "/");
       if (isConfiguration && node.files().stream().map(ConfigFile::path).anyMatch(path::equals)) {
         Path file = paths.toLocalPath(path);
-        return word.substring(0, equals + 1) + (word.startsWith("-Dlog4j2") ? file : file.toUri());
+        return word.substring(0, equals + 1)
+            + (word.startsWith("-Dlog4j2") ? DefaultLogging.log4j2Location(file) : file.toUri());
       }
     }
     recordChange(

@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,6 +124,16 @@ public final class LocalCluster implements AutoCloseable {
   /** Returns the pods, sorted by workload and ordinal. */
   public List<LocalPod> pods() {
     return pods;
+  }
+
+  /** Returns the topics that have a partition on a disk of this cluster. */
+  public Set<String> topicsOnDisks() {
+    return pods.stream()
+        .flatMap(pod -> pod.plan().disks().stream())
+        .flatMap(disk -> Stream.ofNullable(disk.toFile().list()).flatMap(Arrays::stream))
+        .filter(name -> name.endsWith("-0"))
+        .map(name -> name.substring(0, name.lastIndexOf('-')))
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -1,13 +1,16 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.brokers.local.PodHandle.State;
+import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -193,9 +197,19 @@ public final class LocalPod implements PodHandle {
   @Override
   public void terminate() {
     Process current = process;
-    if (current != null) {
+    if (current == null) {
+      return;
+    }
+    if (current.supportsNormalTermination()) {
       // Avoid Process.destroy: it closes stdin, which the child interprets as the parent's exit.
       current.toHandle().destroy();
+      return;
+    }
+    try {
+      current.getOutputStream().write(ParentWatch.TERMINATE);
+      current.getOutputStream().flush();
+    } catch (IOException e) {
+      // The process has already exited.
     }
   }
 
@@ -223,11 +237,11 @@ public final class LocalPod implements PodHandle {
    * {@link io.github.kafkak3s.brokers.local.child.DevelopmentKafka}.
    */
   void send(List<String> request) throws IOException {
-    DataOutputStream out = new DataOutputStream(process.getOutputStream());
-    out.writeInt(request.size());
-    for (String text : request) {
-      out.writeUTF(text);
-    }
+    String line = request.stream()
+        .map(text -> URLEncoder.encode(text, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(" ", "", "\n"));
+    OutputStream out = process.getOutputStream();
+    out.write(line.getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 

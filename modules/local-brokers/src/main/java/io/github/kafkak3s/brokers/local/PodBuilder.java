@@ -204,21 +204,24 @@ final class PodBuilder {
         .filter(path -> !path.isBlank())
         .map(path -> settings.saved().locateDisk(paths.toLocalPath(path.strip())))
         .toList();
-    List<String> here = logs.stream().map(Path::toString).toList();
-    if (here.stream().anyMatch(path -> path.contains(","))) {
-      throw new LocalException(
-          "The directory " + settings.directory()
-              + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
-    }
+    List<String> here = logs.stream().map(this::asListItem).toList();
     server.override("log.dirs", String.join(",", here), LOG_DIRS_REASON);
     Set<Path> disks = new LinkedHashSet<>(logs);
     Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
       Path local = settings.saved().locateDisk(paths.toLocalPath(metadata.get().strip()));
       disks.add(local);
-      server.override("metadata.log.dir", local.toString(), LOG_DIRS_REASON);
+      server.override("metadata.log.dir", asListItem(local), LOG_DIRS_REASON);
     }
     return List.copyOf(disks);
+  }
+
+  /**
+   * Formats a path for a comma-separated list. If the project's path has a comma, the result is
+   * relative to the pod's working directory.
+   */
+  private String asListItem(Path path) {
+    return (path.toString().contains(",") ? directory.relativize(path) : path).toString();
   }
 
   /**
@@ -282,7 +285,7 @@ final class PodBuilder {
             options,
             hosts,
             ObservedKafka.class.getName(),
-            List.of(file + "," + readiness.get(), KAFKA_MAIN_CLASS, file.toString()));
+            List.of(file + "," + asListItem(readiness.get()), KAFKA_MAIN_CLASS, file.toString()));
   }
 
   /** Returns the listener port that the bundle's probes check, or else the first client port. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.brokers.local.secure.ProviderPaths;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Container.Mount;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -57,7 +58,8 @@ final class PodPaths {
   String replaceMountedPaths(String text) {
     return mounted
         .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(toLocalPath(found.group()).toString()));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(ProviderPaths.forReference(toLocalPath(found.group()))));
   }
 
   /** Resolves a path segment by segment, dropping {@code ..} so that it cannot escape the root. */

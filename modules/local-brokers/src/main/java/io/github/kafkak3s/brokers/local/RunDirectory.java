@@ -175,6 +175,10 @@ public final class RunDirectory implements AutoCloseable {
     }
     try (Stream<Path> files = Files.walk(root)) {
       for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
+        if (Windows.isCurrentSystem() && Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)) {
+          // Windows does not delete read-only files, such as Kafka's metadata snapshots.
+          Files.setAttribute(each, "dos:readonly", false);
+        }
         Files.deleteIfExists(each);
       }
     } catch (UncheckedIOException e) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.kubectl.Kubectl;
+import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
@@ -227,6 +228,24 @@ class KubectlTest {
     });
     assertEquals("Waiting up to 45 s for the API server to report on kafka/kafka", lines.get(0));
     assertEquals(List.of(), status.problems());
+  }
+
+  /**
+   * On Windows, the JDK does not escape double quotes, so whitespace between them splits the
+   * script.
+   */
+  @Test
+  void scriptsHaveNoWhitespaceBetweenDoubleQuotes() throws Exception {
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    Kubectl kubectl = createFakeKubectl("#!/bin/sh\nprintf '%s\\n' \"$@\"\n", committed);
+    ToolPod pod = ToolPod.of(committed.bundle().nodes().get(0)).orElseThrow();
+    for (QueryResult echo : List.of(
+        kubectl.queryKafkaState(pod),
+        kubectl.certificate(pod, "tls.crt"),
+        kubectl.cpuStats("kafka-0", "kafka"))) {
+      assertTrue(echo.text().contains("\nsh\n-c\n"), echo::toString);
+      assertFalse(echo.text().replaceAll("\"[^\\s\"]*\"", "").contains("\""), echo.text());
+    }
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.github.kafkak3s.brokers.local.child;
 
-import java.io.DataInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +17,9 @@ import java.util.Optional;
  * Runs the storage tool, Kafka and the provisioner in one JVM. Each of them spends most of its time
  * on loading and compiling classes that the others need too.
  *
- * <p>Standard input carries requests to run the provisioner. A request is a count, followed by that
- * many strings in the format of {@link DataInputStream}: the file for the provisioner's output, the
- * file for its exit code, and its arguments. A request cancels the previous request.
+ * <p>Standard input carries requests to run the provisioner. A request is a line of URL-encoded
+ * strings, separated by spaces: the file for the provisioner's output, the file for its exit code,
+ * and its arguments. A request cancels the previous request.
  */
 public final class DevelopmentKafka {
 
@@ -65,14 +67,14 @@ public final class DevelopmentKafka {
   }
 
   private static void serveRequests() {
-    DataInputStream in = new DataInputStream(System.in);
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     Optional<Thread> running = Optional.empty();
     try {
-      while (true) {
-        String[] request = new String[in.readInt()];
-        for (int i = 0; i < request.length; i++) {
-          request[i] = in.readUTF();
-        }
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        String[] request = Arrays.stream(line.split(" ", -1))
+            .map(text -> URLDecoder.decode(text, StandardCharsets.UTF_8))
+            .toArray(String[]::new);
         if (running.isPresent()) {
           running.get().interrupt();
           running.get().join();

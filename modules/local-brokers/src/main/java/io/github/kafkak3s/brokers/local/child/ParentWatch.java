@@ -14,6 +14,9 @@ import java.util.Arrays;
  * child therefore never outlives its parent. Input from the parent is forwarded to the main class.
  */
 public final class ParentWatch {
+  /** The input byte that has the effect of SIGTERM, which Windows lacks. Other input is text. */
+  public static final int TERMINATE = 0x04;
+
   private static final int BUFFER_SIZE = 4_096;
 
   private ParentWatch() {}
@@ -37,10 +40,14 @@ public final class ParentWatch {
 
   private static void haltWhenParentExits(InputStream parent, OutputStream forwardedInput) {
     try {
-      byte[] buffer = new byte[BUFFER_SIZE];
-      for (int count = parent.read(buffer); count >= 0; count = parent.read(buffer)) {
-        forwardedInput.write(buffer, 0, count);
-        forwardedInput.flush();
+      for (int next = parent.read(); next >= 0; next = parent.read()) {
+        if (next == TERMINATE) {
+          // This thread keeps watching the parent while the shutdown hooks run.
+          new Thread(() -> System.exit(143), "terminate").start();
+        } else {
+          forwardedInput.write(next);
+          forwardedInput.flush();
+        }
       }
     } catch (IOException e) {
       // Treat a broken pipe as end of input.

@@ -39,7 +39,7 @@ record ConfigProviderRewriter(KafkaNode node, SecurityOverrides replaced, Secret
       if (node.effectiveConfig().findExplicitOrImageDefault(paths).isPresent()) {
         replaced.put(
             paths,
-            files.path().getParent().toString(),
+            ProviderPaths.forAllowedPaths(files.path().getParent()),
             "the directory of the pod",
             OVERRIDE_REASON);
       }

@@ -36,7 +36,7 @@ record SecretFiles(Path path) {
   /** Writes a file unless it already exists, and returns a config provider reference to it. */
   String writeAndGetReference(String name, String content) throws IOException {
     write(name, content);
-    return "${" + PROVIDER + ":" + path + ":" + name + "}";
+    return "${" + PROVIDER + ":" + ProviderPaths.forReference(path) + ":" + name + "}";
   }
 
   static boolean isReference(String value) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -17,14 +18,14 @@ class ParentWatchTest {
 
     /** Prints a marker line and sleeps forever. */
     public static void main(String[] args) throws Exception {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("shut down")));
       System.out.println("asleep");
       Thread.sleep(Long.MAX_VALUE);
     }
   }
 
-  @Test
-  void childExitsWhenStdinCloses() throws Exception {
-    Process child = new ProcessBuilder(
+  private static Process startSleeper() throws IOException {
+    return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             Classpath.locationOf(ParentWatch.class)
@@ -33,6 +34,25 @@ class ParentWatchTest {
             ParentWatch.class.getName(),
             Sleeper.class.getName())
         .start();
+  }
+
+  @Test
+  void childRunsShutdownHooksWhenAskedToTerminate() throws Exception {
+    Process child = startSleeper();
+    try (var out = child.inputReader()) {
+      assertEquals("asleep", out.readLine());
+      child.getOutputStream().write(ParentWatch.TERMINATE);
+      child.getOutputStream().flush();
+      assertEquals("shut down", out.readLine());
+      assertEquals(143, child.waitFor());
+    } finally {
+      child.destroyForcibly();
+    }
+  }
+
+  @Test
+  void childExitsWhenStdinCloses() throws Exception {
+    Process child = startSleeper();
     try (var out = child.inputReader()) {
       assertEquals("asleep", out.readLine());
       assertTrue(child.isAlive());
