@@ -11,7 +11,7 @@ assert log.contains('No kafka.yaml in lib: nothing to check')
 assert log.contains('Generated deploy from root.yaml: ')
 assert new File(basedir, 'deploy').list().sort() == ['images.txt', 'root']
 assert !new File(basedir, 'lib/deploy').exists()
-assert log.contains('mvn -f orders kafka-k3s:generate -Dkafka-k3s.outputDirectory=elsewhere')
+assert log.contains('mvn -f orders kafka-k3s:generate "-Dkafka-k3s.outputDirectory=elsewhere"')
 assert !log.contains('not marked as thread-safe') && !log.contains('@threadSafe')
 ['orders', 'billing'].each {
   assert new File(basedir, "${it}/known.txt").text.contains(" ${it}/")

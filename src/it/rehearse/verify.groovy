@@ -7,6 +7,6 @@ def data = new groovy.json.JsonSlurper().parse(new File(report, 'rehearsal.json'
 assert new File(report, 'rehearsal.html').text.contains('kafka-0')
 assert data.toString().contains('kafka-0')
 assert runs[1].contains('error KK3014')
-assert runs[1].contains('Nothing was started. To rehearse it anyway, add -Dkafka-k3s.failOn=never')
+assert runs[1].contains('Nothing was started. To rehearse it anyway, add "-Dkafka-k3s.failOn=never"')
 assert !new File(basedir, 'target/refused').exists()
 true

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.mojo;
 
+import io.github.kafkak3s.tasks.ShellQuoting;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
@@ -55,11 +56,13 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     try {
       run();
     } catch (TaskFailureException e) {
-      MojoFailureException failure = new MojoFailureException(e.getMessage(), e.getCause());
+      MojoFailureException failure =
+          new MojoFailureException(ShellQuoting.quoteProperties(e.getMessage()), e.getCause());
       failure.addSuppressed(e);
       throw failure;
     } catch (TaskExecutionException e) {
-      MojoExecutionException failure = new MojoExecutionException(e.getMessage(), e.getCause());
+      MojoExecutionException failure =
+          new MojoExecutionException(ShellQuoting.quoteProperties(e.getMessage()), e.getCause());
       failure.addSuppressed(e);
       throw failure;
     }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.BuildModule;
 import io.github.kafkak3s.tasks.ProjectPaths;
+import io.github.kafkak3s.tasks.ShellQuoting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class RepairCommand {
       String pom =
           pomFileArgument(cwd.toAbsolutePath().normalize(), project.getFile().toPath());
       if (!pom.isEmpty()) {
-        command.append(" -f ").append(BuildModule.quoteIfNeeded(pom));
+        command.append(" -f ").append(ShellQuoting.quoteIfNeeded(pom));
       }
     }
     boolean isDeclared =
@@ -39,7 +39,7 @@ final class RepairCommand {
     command.append(' ').append(isDeclared ? plugin.getGoalPrefix() : plugin.getId());
     command.append(':').append(goal);
     options.forEach((name, value) ->
-        command.append(' ').append(BuildModule.quoteIfNeeded("-D" + name + "=" + value)));
+        command.append(' ').append(ShellQuoting.quoteIfNeeded("-D" + name + "=" + value)));
     return command.toString();
   }
 

@@ -84,7 +84,7 @@ class RepairCommandTest {
     options.put("kafka-k3s.environment", "prod");
     assertEquals(
         "mvn kafka-k3s:generate \"-Dkafka-k3s.file=my files/kafka.yaml\""
-            + " -Dkafka-k3s.environment=prod",
+            + " \"-Dkafka-k3s.environment=prod\"",
         RepairCommand.buildMavenCommand(root, project, descriptor, "generate", options));
   }
 

@@ -158,7 +158,7 @@ class RevertedCommitTest {
         .findFirst()
         .orElseThrow();
     Matcher command =
-        Pattern.compile(": git restore --source=(\\w+\\^) deploy && mvn ").matcher(advice);
+        Pattern.compile(": git restore --source=(\\w+\\^) deploy; mvn ").matcher(advice);
     assertTrue(command.find(), advice);
     git("restore", "--source=" + command.group(1), "deploy");
     runGoal(generate);
@@ -187,7 +187,7 @@ class RevertedCommitTest {
       runGoal(check);
     } catch (MojoFailureException e) {
       assertTrue(
-          e.getMessage().contains(": git restore --source=main deploy && mvn "), e.getMessage());
+          e.getMessage().contains(": git restore --source=main deploy; mvn "), e.getMessage());
     }
     return loggedLines("error").stream()
         .filter(line -> line.contains(": error KK"))

@@ -54,7 +54,7 @@ record BackupPasswordStep(
 
   private void createPasswordIfMissing(Cluster cluster) throws IOException {
     BackupPasswordSecret secret = secretOf(cluster);
-    String file = BuildModule.quoteIfNeeded(
+    String file = ShellQuoting.quoteIfNeeded(
         step.paths().displayPath(secret.directory().resolve(secret.fileName())));
     String useCopy = " If the cluster has no Secret " + secret.secretName()
         + ", create it from your saved copy: kubectl create -f " + secret.fileName();

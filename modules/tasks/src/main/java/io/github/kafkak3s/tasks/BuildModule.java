@@ -133,7 +133,7 @@ public interface BuildModule {
    */
   default String qualifyCommands(String help) {
     return GOAL_COMMAND_PATTERN
-        .matcher(help)
+        .matcher(ShellQuoting.quoteProperties(help))
         .replaceAll(goal -> Matcher.quoteReplacement(goalCommand(goal.group(1), Map.of())));
   }
 
@@ -143,12 +143,5 @@ public interface BuildModule {
    */
   default Finding qualifyCommands(Finding finding) {
     return finding.withHelp(qualifyCommands(finding.help()));
-  }
-
-  /**
-   * Quotes an argument of a printed command, in a way that POSIX shells and Windows both accept.
-   */
-  static String quoteIfNeeded(String argument) {
-    return argument.matches("[\\w./:=,@%+~-]+") ? argument : '"' + argument + '"';
   }
 }

@@ -78,12 +78,12 @@ public record CheckTask(String base, Map<String, String> variables) {
       deployed.failOnErrors(step, findings);
     } catch (TaskFailureException e) {
       throw new TaskFailureException(
-          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, restore the deployed manifests and generate them again: git restore --source=%s %s && %s"
+          "%s\nThis change is unsafe for a cluster that runs the manifests of %s. To correct or accept the change, restore the deployed manifests and generate them again: git restore --source=%s %s; %s"
               .formatted(
                   e.getMessage(),
                   deployed.name(),
                   deployed.name(),
-                  step.outputDisplayPath(),
+                  ShellQuoting.quoteIfNeeded(step.outputDisplayPath()),
                   step.generateCommandLine()),
           e);
     }

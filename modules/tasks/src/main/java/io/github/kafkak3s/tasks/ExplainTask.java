@@ -64,7 +64,8 @@ public record ExplainTask(
    * result of this goal.
    */
   private void printEvenIfQuiet(String text) {
-    text.lines()
+    ShellQuoting.quoteProperties(text)
+        .lines()
         .forEach(module.log().isInfoEnabled() ? module.log()::info : Console.stdout()::println);
   }
 }

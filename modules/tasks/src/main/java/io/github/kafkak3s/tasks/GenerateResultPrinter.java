@@ -24,7 +24,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation) {
       "kafka-k3s.accept=%1$s has no effect, because the manifests in %2$s already"
           + " contain this change or do not need it. If the API server rejected a commit"
           + " that removes Kafka nodes, restore the earlier manifests and accept the change"
-          + " again: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
+          + " again: git restore --source=%3$s^ %2$s; %4$s -Dkafka-k3s.accept=%1$s";
 
   /** Prints a summary of the written files and related notices. */
   void printWriteSummary(OutputComparison comparison, WriteResult writeResult) {
@@ -54,7 +54,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation) {
     });
     if (hasNew && GitCheckout.isWorkingTree(step.outputDirectory())) {
       log.info("Some of the files are new. Add them to Git before you commit: git add "
-          + BuildModule.quoteIfNeeded(step.outputDisplayPath()));
+          + ShellQuoting.quoteIfNeeded(step.outputDisplayPath()));
     }
     new UpgradeNotices(step).print(compilation);
   }
@@ -98,7 +98,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation) {
   Optional<String> unusedAcceptWarning(Set<String> accepted) {
     String rules =
         NODE_REMOVAL_RULES.stream().filter(accepted::contains).collect(Collectors.joining(","));
-    String output = BuildModule.quoteIfNeeded(step.outputDisplayPath());
+    String output = ShellQuoting.quoteIfNeeded(step.outputDisplayPath());
     return rules.isEmpty()
         ? Optional.empty()
         : GitCheckout.findLastCommitChanging(step.outputDirectory(), "kafka-k3s/pods")

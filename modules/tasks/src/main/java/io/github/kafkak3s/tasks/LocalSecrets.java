@@ -95,6 +95,6 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedCaS
 
   /** Returns the command that fetches the Secrets of the running cluster. */
   String fetchCommand() {
-    return directory(false).fetchCommand(BuildModule.quoteIfNeeded(displayName()));
+    return directory(false).fetchCommand(ShellQuoting.quoteIfNeeded(displayName()));
   }
 }

@@ -59,6 +59,8 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
   private static String acceptOption(Set<String> accepted) {
     return accepted.isEmpty()
         ? ""
-        : " -Dkafka-k3s.accept=" + String.join(",", new TreeSet<>(accepted));
+        : " "
+            + ShellQuoting.quoteIfNeeded(
+                "-Dkafka-k3s.accept=" + String.join(",", new TreeSet<>(accepted)));
   }
 }

@@ -110,7 +110,7 @@ public record SecretsTask(
     output.info("Wrote the files of these users to " + shown + ": " + String.join(", ", written));
     output.info("Each file has a user's client settings and a Certificate, for which"
         + " cert-manager creates the private key. The files are not confidential");
-    output.command("kubectl apply -f " + BuildModule.quoteIfNeeded(shown));
+    output.command("kubectl apply -f " + ShellQuoting.quoteIfNeeded(shown));
     for (String namespace : certificates.namespacesWithoutIssuer()) {
       output.warn("The issuer signs only in namespace " + files.cluster().namespace()
           + ", so the users in namespace " + namespace
@@ -145,14 +145,14 @@ public record SecretsTask(
           + ".yaml, remove every key except password from stringData or data. Then run the"
           + " secrets goal again");
     }
-    String certificate = BuildModule.quoteIfNeeded(
+    String certificate = ShellQuoting.quoteIfNeeded(
         files.module().paths().displayPath(files.committedCa().file()));
     if (result.createdSecrets().isEmpty() && result.existingSecrets().isEmpty()) {
       output.info(cluster.directory() + NO_USERS_MESSAGE);
       return;
     }
     String recreate = "To create all missing Secrets, for example after the namespace was deleted,"
-        + " run: kubectl create -f " + BuildModule.quoteIfNeeded(shown);
+        + " run: kubectl create -f " + ShellQuoting.quoteIfNeeded(shown);
     if (result.createdSecrets().isEmpty()) {
       output.info("Kept the existing Secrets in " + shown + ". " + recreate);
     } else {
@@ -169,7 +169,7 @@ public record SecretsTask(
       output.warn("The issuer's CA certificate is not in " + shown + ", so new Secrets lack ca.crt."
           + " When cert-manager has issued the broker certificate, fetch the CA with the"
           + " following command. Then run the secrets goal again to add ca.crt:");
-      output.warn("  " + files.directory(false).fetchCaCommand(BuildModule.quoteIfNeeded(shown)));
+      output.warn("  " + files.directory(false).fetchCaCommand(ShellQuoting.quoteIfNeeded(shown)));
     }
   }
 
@@ -179,7 +179,7 @@ public record SecretsTask(
     output.info("Wrote these Secrets to " + shown + ", readable only by you: "
         + String.join(", ", result.createdSecrets())
         + ". To encrypt them for Git, see docs/security.md#store-secrets-in-git");
-    UnaryOperator<String> file = name -> BuildModule.quoteIfNeeded(shown + "/" + name + ".yaml");
+    UnaryOperator<String> file = name -> ShellQuoting.quoteIfNeeded(shown + "/" + name + ".yaml");
     List<String> written = result.createdSecrets().stream().map(file).toList();
     String all = String.join(" -f ", written);
     // Create the CA's Secret first. If the cluster already has a CA, kubectl then fails before it
@@ -201,7 +201,7 @@ public record SecretsTask(
       output.info(
           ("If kubectl reports AlreadyExists, the cluster already has a different CA. Fetch its"
                   + " Secrets, and then run the secrets goal again: rm %s/*.yaml %s && %s")
-              .formatted(BuildModule.quoteIfNeeded(shown), certificate, files.fetchCommand()));
+              .formatted(ShellQuoting.quoteIfNeeded(shown), certificate, files.fetchCommand()));
     }
   }
 
