@@ -44,7 +44,7 @@
     <maven.version>3.9.16</maven.version>
     <jar.contents>${project.build.directory}/jar-contents</jar.contents>
     <builds.included>*/pom.xml,init</builds.included>
-    <builds.excluded>killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
+    <builds.excluded>adoption/pom.xml,quarkus/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
   </properties>
 
   <dependencies>
@@ -119,6 +119,18 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-metadata</artifactId>
+      <version>${kafka.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -288,7 +300,7 @@
       <!-- The builds in src/it that start brokers. -->
       <id>slow</id>
       <properties>
-        <builds.included>killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.included>
+        <builds.included>adoption/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.included>
         <builds.excluded/>
       </properties>
     </profile>
