@@ -1,5 +1,7 @@
 package io.github.kafkak3s.bench;
 
+import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.plan.ConsolePlan;
 import io.github.kafkak3s.compiler.plan.JsonPlan;
@@ -7,7 +9,7 @@ import io.github.kafkak3s.compiler.plan.MarkdownPlan;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.PlanReport;
 import io.github.kafkak3s.compiler.plan.Planner;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -100,7 +102,7 @@ public final class PlanBenchmark {
   private static Bundle compile(Path project, String text) throws IOException {
     Path file = Files.writeString(project.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
-    return KafkaCompiler.compile(project, file, Optional.of(committed(project)), findings)
+    return KafkaCompiler.compile(new SourceFiles(project, file), committed(project), CompileOptions.NONE, findings)
         .orElseThrow(() -> new IllegalStateException(findings.sorted().get(0).toString()))
         .bundles().get(0);
   }

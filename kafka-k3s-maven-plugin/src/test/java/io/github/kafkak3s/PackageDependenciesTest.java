@@ -1,8 +1,8 @@
 package io.github.kafkak3s;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -161,14 +161,28 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "brokers..");
 
   @ArchTest
-  static final ArchRule renderersDoNotDependOnOlderDefaults = noClasses()
+  static final ArchRule renderersAskForFeaturesInsteadOfVersions = noClasses()
       .that()
-      .resideInAPackage(ROOT_PACKAGE_PREFIX + "compiler.render..")
+      .resideInAnyPackage(
+          ROOT_PACKAGE_PREFIX + "compiler.render..", ROOT_PACKAGE_PREFIX + "compiler.cluster..")
       .and()
-      .doNotHaveSimpleName("DefaultsAnnotation")
+      .doNotHaveSimpleName("VersionAnnotations")
       .should()
       .dependOnClassesThat(resideInAPackage(ROOT_PACKAGE_PREFIX + "compiler.legacy..")
-          .or(name(ROOT_PACKAGE_PREFIX + "compiler.cluster.Defaults$Level").forSubtype()));
+          .or(assignableTo(ROOT_PACKAGE_PREFIX + "compiler.version.Version")));
+
+  @ArchTest
+  static final ArchRule outputAndPlansDoNotDependOnWhichVersionIsNewest = noClasses()
+      .that()
+      .resideInAnyPackage(
+          "..compiler.render..",
+          "..compiler.cluster..",
+          "..compiler.legacy..",
+          "..compiler.plan..",
+          "..compiler.transition..")
+      .should()
+      .dependOnClassesThat()
+      .haveFullyQualifiedName(ROOT_PACKAGE_PREFIX + "compiler.version.Upgrades");
 
   @ArchTest
   static final ArchRule manifestsSubpackagesHaveNoCycles =

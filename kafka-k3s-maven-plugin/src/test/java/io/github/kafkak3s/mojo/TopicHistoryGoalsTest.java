@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -254,8 +254,9 @@ class TopicHistoryGoalsTest extends GitProjectCases {
   }
 
   private String requests() throws IOException {
-    return StateFile.scan(manifests().values()).lines(StateLine.Kind.REPLACES).stream()
-        .map(StateLine::text)
-        .collect(Collectors.joining("\n"));
+    return new BundleFiles("deploy", manifests())
+        .desiredState().lines(StateLine.Kind.REPLACES).stream()
+            .map(StateLine::text)
+            .collect(Collectors.joining("\n"));
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;

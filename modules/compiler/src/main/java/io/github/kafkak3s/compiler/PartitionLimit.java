@@ -18,7 +18,7 @@ final class PartitionLimit {
   private PartitionLimit() {}
 
   static void check(Cluster cluster, Findings findings) {
-    CommittedTopics committed = cluster.defaults().quorum().topics().generated();
+    CommittedTopics committed = cluster.previous().topics().generated();
     for (Topic topic : cluster.topics()) {
       int partitions = topic.partitions().orElse(0);
       // A committed count stays valid, because Kafka cannot remove partitions.

@@ -2,8 +2,9 @@ package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
+import io.github.kafkak3s.compiler.cluster.Confirmation;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.previous.PreviousBundle;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.ObjectPatch;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
@@ -13,6 +14,8 @@ import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PatchSpec;
+import io.github.kafkak3s.compiler.version.OutputVersions;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The compiled output of one cluster. It depends only on the cluster definition and the defaults.
+ * The compiled output of one cluster.
  *
  * @param file the cluster as declared in kafka.yaml
  * @param cluster the resolved cluster; empty if resolution failed, in which case there are no
@@ -39,22 +42,33 @@ record RenderedCluster(
     Map<String, String> texts,
     Findings findings,
     List<String> notes) {
-  /**
-   * Resolves a cluster, renders it and writes its objects as text.
-   *
-   * @param accepted the breaking changes that users have accepted, see {@link AcceptedChanges}
-   */
+  static RenderedCluster failed(KafkaFile file, Finding error) {
+    Findings findings = new Findings();
+    findings.add(error);
+    return new RenderedCluster(file, Optional.empty(), List.of(), Map.of(), findings, List.of());
+  }
+
+  /** Resolves a cluster, renders it in the given versions, and writes its objects as text. */
   static RenderedCluster render(
-      KafkaFile file, Defaults defaults, String accepted, OptionCatalogues catalogues) {
+      KafkaFile file,
+      PreviousBundle previous,
+      CompileOptions options,
+      OutputVersions versions,
+      OptionCatalogues catalogues) {
     Findings findings = new Findings();
     List<String> notes = new ArrayList<>();
-    Optional<Cluster> cluster =
-        ClusterResolver.resolve(file, defaults, catalogues, findings, notes);
+    // A new cluster has no held retention to confirm.
+    List<Confirmation> deletions =
+        previous.versions().isEmpty() ? List.of() : options.confirmedDeletions();
+    Optional<Cluster> cluster = new ClusterResolver(file, catalogues, findings, notes)
+        .resolve(versions, previous.state(), deletions);
     List<RenderedObject> objects = cluster.isEmpty()
         ? List.of()
         : Renderer.render(
             cluster.get(), patches(file), new DowngradeChain(cluster.get()), findings);
-    AcceptedChanges.addAnnotation(accepted, objects);
+    String accepted = options.acceptedRuleIds().getOrDefault(file.directory(), "");
+    AcceptedChanges.addAnnotation(
+        AcceptedChanges.join(previous.acceptedRuleIds(), accepted), objects);
     Map<String, String> texts = new TreeMap<>();
     for (RenderedObject object : objects) {
       texts.put(object.fileName(), object.toYaml());

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.PropertiesText;
@@ -298,7 +300,10 @@ class BackupObjectsTest {
           backup: {%s}
         %s""".formatted(clusterName, version, backup, String.join("\n", fields).indent(2));
     return KafkaCompiler.compile(
-        project, project.resolve("kafka.yaml"), text, Optional.empty(), findings);
+        new SourceFiles(project, project.resolve("kafka.yaml"), text),
+        CommittedBundles.NONE,
+        CompileOptions.NONE,
+        findings);
   }
 
   private Finding onlyError(String backup, String... fields) {

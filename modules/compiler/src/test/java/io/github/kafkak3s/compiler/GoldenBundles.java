@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
@@ -56,7 +57,10 @@ public final class GoldenBundles {
           """.formatted(nodes == 1, pools.formatted(nodes)));
       Findings findings = new Findings();
       Compilation compilation = KafkaCompiler.compile(
-              project, file, Optional.of(CommittedBundles.of(deploy, "deploy")), findings)
+              new SourceFiles(project, file),
+              CommittedBundles.of(deploy, "deploy"),
+              CompileOptions.NONE,
+              findings)
           .orElseThrow(() -> new AssertionError(findings.sorted()));
       CaseFiles.replaceContents(deploy, outputFiles(compilation));
     }

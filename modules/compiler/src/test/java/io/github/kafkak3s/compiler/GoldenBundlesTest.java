@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LinePatch;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;

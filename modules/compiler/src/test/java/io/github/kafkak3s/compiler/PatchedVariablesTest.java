@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,8 +79,12 @@ class PatchedVariablesTest {
               patch:
                 - {op: add, path: /spec/template/spec/%s/0/env/-, value: %s}
         """.formatted(list, variable));
-    return GoldenBundles.outputFiles(
-            KafkaCompiler.compile(project, file, Optional.empty(), findings).orElseThrow())
+    return GoldenBundles.outputFiles(KafkaCompiler.compile(
+                new SourceFiles(project, file),
+                CommittedBundles.NONE,
+                CompileOptions.NONE,
+                findings)
+            .orElseThrow())
         .get("kafka/kafka-statefulset.yaml");
   }
 }

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -54,7 +55,10 @@ class ProvisionPatchTest {
               patch: [%s]
         """.formatted(topics, kind, String.join(", ", operations)));
     Optional<Compilation> compiled = KafkaCompiler.compile(
-        base, file, Optional.of(CommittedBundles.of(base.resolve("deploy"), "deploy")), findings);
+        new SourceFiles(base, file),
+        CommittedBundles.of(base.resolve("deploy"), "deploy"),
+        CompileOptions.NONE,
+        findings);
     return compiled
         .map(all -> all.bundles().get(0))
         .map(Bundle::files)

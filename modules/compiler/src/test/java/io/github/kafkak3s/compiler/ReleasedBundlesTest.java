@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -21,6 +22,7 @@ import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -76,15 +78,18 @@ class ReleasedBundlesTest {
 
   private static final String READINESS_SCRIPT_KEY = "\n  in-sync.sh: |";
 
+  /** The files of the fixtures whose checksums have been verified. */
+  private static final Map<ReleasedBundle, Map<String, String>> RECONSTRUCTED = new HashMap<>();
+
   @TempDir
   private Path project;
 
   /** A bundle as a released plugin generated it: one test case at one defaults version. */
-  record ReleasedBundle(String name, Defaults.Level level) {
+  record ReleasedBundle(String name, Level level) {
     static Stream<ReleasedBundle> all() throws IOException {
       return CaseFiles.cases("released").stream()
           .map(directory -> directory.getFileName().toString())
-          .flatMap(name -> Stream.of(Defaults.Level.values())
+          .flatMap(name -> Stream.of(Level.values())
               .map(level -> new ReleasedBundle(name, level))
               .filter(each -> Files.exists(each.checksumFile()) || each.isStoredInFull()));
     }
@@ -102,13 +107,13 @@ class ReleasedBundlesTest {
      * checksums.
      */
     private boolean isStoredInFull() {
-      Defaults.Level whole = switch (name) {
-        case ADMISSION_POLICY_CASE -> Defaults.Level.IN_SYNC_READINESS;
-        case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
-        case END_TO_END_CASE -> Defaults.Level.CERTIFICATE_RELOAD;
-        case BACKUP_CASE, SEVERAL_POOLS_CASE -> Defaults.Level.PROGRAM_CONFIG_MAPS;
-        case UNATTENDED_CASE, "backup-without-topics", "upgrade" -> Defaults.Level.LIVE_READINESS;
-        default -> Defaults.Level.INITIAL;
+      Level whole = switch (name) {
+        case ADMISSION_POLICY_CASE -> Level.IN_SYNC_READINESS;
+        case PATCHED_VARIABLE_CASE, "drill" -> Level.READINESS_AGENT;
+        case END_TO_END_CASE -> Level.CERTIFICATE_RELOAD;
+        case BACKUP_CASE, SEVERAL_POOLS_CASE -> Level.PROGRAM_CONFIG_MAPS;
+        case UNATTENDED_CASE, "backup-without-topics", "upgrade", "memory" -> Level.LIVE_READINESS;
+        default -> Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
     }
@@ -141,8 +146,8 @@ class ReleasedBundlesTest {
         .map(each -> each.toDynamicTest(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = writeReleasedProject(each, copy);
-          SortedMap<String, String> renewed = GoldenBundles.outputFiles(
-              compileProject(copy, readCommittedBundles(copy).adoptingCurrentDefaults()));
+          SortedMap<String, String> renewed =
+              GoldenBundles.outputFiles(compileProject(copy, CompileOptions.GENERATE));
           renewed.remove(NOTES_FILE);
           List<String> changed = changedFiles(released, renewed);
           int level = each.level().number();
@@ -160,8 +165,7 @@ class ReleasedBundlesTest {
   /** A shorter pause lets a pod become a leader while clients still have its old IP address. */
   @Test
   void restarterWaitsThirtySecondsWithOlderDefaults() throws IOException {
-    ReleasedBundle bundle =
-        new ReleasedBundle(SEVERAL_POOLS_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS);
+    ReleasedBundle bundle = new ReleasedBundle(SEVERAL_POOLS_CASE, Level.PROGRAM_CONFIG_MAPS);
     assertTrue(writeReleasedProject(bundle, project).toString().contains("minReadySeconds: 10"));
 
     editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restarter: true\n"));
@@ -175,11 +179,11 @@ class ReleasedBundlesTest {
   @TestFactory
   Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
     return ReleasedBundle.all()
-        .filter(each -> each.level() != Defaults.Level.newest())
+        .filter(each -> each.level() != Upgrades.NEWEST.level())
         .map(each -> each.toDynamicTest(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = writeReleasedProject(each, copy);
-          Defaults.Level reached = DowngradeChain.newestLevelReachableFrom(each.level());
+          Level reached = Upgrades.newestLevelReachableFrom(each.level());
           editKafkaYaml(
               copy,
               text -> text.replaceAll("(?m)^ +restart: .*\n", "")
@@ -195,7 +199,8 @@ class ReleasedBundlesTest {
               countEnvironments(copy),
               notes
                   .lines()
-                  .filter(line -> line.contains(each.level().describeChangesUpTo(reached)))
+                  .filter(
+                      line -> line.contains(VersionSelector.describeChanges(each.level(), reached)))
                   .count());
           assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
           // The readiness script must be kept, because pods that have not restarted yet still run
@@ -288,8 +293,8 @@ class ReleasedBundlesTest {
    */
   @Test
   void topicChangeUpgradesProvisionerWithoutRestart() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
+    SortedMap<String, String> before =
+        writeReleasedProject(new ReleasedBundle("topics-and-users", Level.SAFER_STARTUP), project);
     editKafkaYaml(project, text -> text.replace("partitions: 12", "partitions: 24"));
     String deletion = Transitions.compareBundles(
             readCommittedBundles(project),
@@ -330,7 +335,7 @@ class ReleasedBundlesTest {
   @Test
   void statefulSetChangeUpgradesAdmissionPolicy() throws IOException {
     SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
+        new ReleasedBundle(ADMISSION_POLICY_CASE, Level.IN_SYNC_READINESS), project);
     String policy = "kafka/kafka-validatingadmissionpolicy.yaml";
     assertFalse(before.get(policy).contains("finalizers"));
     editKafkaYaml(
@@ -355,8 +360,8 @@ class ReleasedBundlesTest {
                   path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/1
         """;
     editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n" + patch));
-    SortedMap<String, String> kept = GoldenBundles.outputFiles(compileProject(
-        project, readCommittedBundles(project).withAcceptedChanges(Map.of("kafka", "KK9501"))));
+    SortedMap<String, String> kept = GoldenBundles.outputFiles(
+        compileProject(project, CompileOptions.NONE.accepting(Map.of("kafka", "KK9501"))));
     assertEquals(0, countWithNewestDefaults(kept));
     assertTrue(kept.get(NOTES_FILE).contains("cannot apply the newer pod defaults"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
@@ -364,8 +369,7 @@ class ReleasedBundlesTest {
 
   @Test
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
-    writeReleasedProject(
-        new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Level.READINESS_AGENT), project);
     assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), compileAndGetMessages(project));
     editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
     assertEquals(List.of(), compileAndGetMessages(project));
@@ -379,8 +383,7 @@ class ReleasedBundlesTest {
    */
   @Test
   void keepsDefaultsWhenPatchReplacesFormatScript() throws IOException {
-    writeReleasedProject(
-        new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Level.READINESS_AGENT), project);
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
               patch: [{op: replace, path: /data/format.sh, value: "true"}]
@@ -388,7 +391,7 @@ class ReleasedBundlesTest {
         """;
     editKafkaYaml(project, text -> text + patch);
     SortedMap<String, String> after = compileToFiles(project);
-    assertEquals(1, countWithDefaultsVersion(after, Defaults.Level.READINESS_AGENT));
+    assertEquals(1, countWithDefaultsVersion(after, Level.READINESS_AGENT));
     assertTrue(
         after.get(NOTES_FILE).contains("Kafka would not find its config"), after.get(NOTES_FILE));
   }
@@ -398,9 +401,9 @@ class ReleasedBundlesTest {
       strings = {"kafka/kafka-configmap.yaml", "kafka/kafka-provision-program-configmap.yaml"})
   void replacesModifiedJar(String file) throws IOException {
     String released = writeReleasedProject(
-            new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project)
+            new ReleasedBundle(END_TO_END_CASE, Level.CERTIFICATE_RELOAD), project)
         .get(file);
-    for (String damage : List.of(".jar: UEsE", ".jar: !!", ".jar: ")) {
+    for (String damage : List.of(".jar: UEsE", ".jar: ")) {
       Files.writeString(project.resolve("deploy/" + file), released.replace(".jar: UEsD", damage));
       BundledProgram program =
           file.contains("provision") ? BundledProgram.PROVISION : BundledProgram.NODE;
@@ -418,13 +421,13 @@ class ReleasedBundlesTest {
   void replacesJarFromOlderDefaultsVersion() throws IOException {
     String file = "kafka/kafka-configmap.yaml";
     String released = writeReleasedProject(
-            new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project)
+            new ReleasedBundle(END_TO_END_CASE, Level.CERTIFICATE_RELOAD), project)
         .get(file);
     Files.writeString(
         project.resolve("deploy/" + file),
         released.replace(
-            ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.CERTIFICATE_RELOAD),
-            ReleasedProvisioners.nodeJarBinaryData(Defaults.Level.READINESS_AGENT)));
+            ReleasedProvisioners.nodeJarBinaryData(Level.CERTIFICATE_RELOAD),
+            ReleasedProvisioners.nodeJarBinaryData(Level.READINESS_AGENT)));
     assertTrue(
         compileToFiles(project).get(file).contains(BundledProgram.NODE.jar().base64()));
   }
@@ -432,7 +435,7 @@ class ReleasedBundlesTest {
   @Test
   void topicChangeReplacesOnlyTheReleasedProvisioner() throws IOException {
     SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle(END_TO_END_CASE, Defaults.Level.CERTIFICATE_RELOAD), project);
+        new ReleasedBundle(END_TO_END_CASE, Level.CERTIFICATE_RELOAD), project);
     editKafkaYaml(project, text -> text.replace("partitions: 3", "partitions: 6"));
     SortedMap<String, String> after = compileToFiles(project);
     after.remove(NOTES_FILE);
@@ -458,8 +461,8 @@ class ReleasedBundlesTest {
   })
   void backupOrTopicChangeReplacesBothJarsWithoutRestart(String text, String replacement)
       throws IOException {
-    SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle(BACKUP_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS), project);
+    SortedMap<String, String> before =
+        writeReleasedProject(new ReleasedBundle(BACKUP_CASE, Level.PROGRAM_CONFIG_MAPS), project);
     editKafkaYaml(project, yaml -> yaml.replace(text, replacement));
 
     SortedMap<String, String> after = compileToFiles(project);
@@ -478,8 +481,7 @@ class ReleasedBundlesTest {
   @ParameterizedTest
   @ValueSource(strings = {"preferred", "none"})
   void poolThatSharesNodesNeedsFreeNodeOnlyWithOlderDefaults(String spread) throws IOException {
-    ReleasedBundle released =
-        new ReleasedBundle(SEVERAL_POOLS_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS);
+    ReleasedBundle released = new ReleasedBundle(SEVERAL_POOLS_CASE, Level.PROGRAM_CONFIG_MAPS);
     String pool = "    more: {roles: [broker], replicas: 1, firstNodeId: 300, spread: " + spread
         + ", storage: {size: 20Gi}}\n";
     UnaryOperator<String> restart = text -> text.replace("\nspec:\n", "\nspec:\n  restart: now\n");
@@ -510,8 +512,7 @@ class ReleasedBundlesTest {
 
   @Test
   void releasedRestarterIsReplacedWithTheNextUpdate() throws IOException {
-    writeReleasedProject(
-        new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
+    writeReleasedProject(new ReleasedBundle(UNATTENDED_CASE, Level.LIVE_READINESS), project);
 
     editKafkaYaml(project, text -> text + "  restart: now\n");
 
@@ -522,8 +523,8 @@ class ReleasedBundlesTest {
 
   @Test
   void releasedRestarterIsReplacedWithTheBackupJobs() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle(UNATTENDED_CASE, Defaults.Level.LIVE_READINESS), project);
+    SortedMap<String, String> before =
+        writeReleasedProject(new ReleasedBundle(UNATTENDED_CASE, Level.LIVE_READINESS), project);
 
     editKafkaYaml(project, text -> text.replace("partitions: 6", "partitions: 9"));
 
@@ -538,8 +539,8 @@ class ReleasedBundlesTest {
 
   @Test
   void unrelatedChangeKeepsReleasedJars() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject(
-        new ReleasedBundle(BACKUP_CASE, Defaults.Level.PROGRAM_CONFIG_MAPS), project);
+    SortedMap<String, String> before =
+        writeReleasedProject(new ReleasedBundle(BACKUP_CASE, Level.PROGRAM_CONFIG_MAPS), project);
     editKafkaYaml(project, text -> text + "  networkPolicy: {clients: [{namespace: kafka}]}\n");
 
     assertEquals(
@@ -548,7 +549,7 @@ class ReleasedBundlesTest {
 
   @Test
   void defaultsVersionSixUpgradesToNewestInTwoRestarts() throws IOException {
-    writeReleasedProject(new ReleasedBundle("drill", Defaults.Level.READINESS_AGENT), project);
+    writeReleasedProject(new ReleasedBundle("drill", Level.READINESS_AGENT), project);
     editKafkaYaml(project, text -> text + "  restart: first\n");
     SortedMap<String, String> first = compileToFiles(project);
     assertTrue(first
@@ -564,9 +565,9 @@ class ReleasedBundlesTest {
   private static List<String> compileAndGetMessages(Path directory) {
     Findings findings = new Findings();
     KafkaCompiler.compile(
-        directory,
-        directory.resolve("kafka.yaml"),
-        Optional.of(readCommittedBundles(directory)),
+        new SourceFiles(directory, directory.resolve("kafka.yaml")),
+        readCommittedBundles(directory),
+        CompileOptions.NONE,
         findings);
     return findings.sorted().stream().map(Finding::message).toList();
   }
@@ -581,12 +582,15 @@ class ReleasedBundlesTest {
     assertEquals(before, compileToFiles(project));
     Path file = project.resolve("deploy/kafka/kafka-statefulset.yaml");
     Files.writeString(
-        file, Files.readString(file).replace("spec:\r\n", "<<<<<<< HEAD\r\nspec:\r\n"));
+        file,
+        Files.readString(file)
+            .replace(
+                "spec:\r\n", "spec:\r\n<<<<<<< HEAD\r\n# ours\r\n=======\r\n>>>>>>> other\r\n"));
     assertEquals(before, compileToFiles(project));
   }
 
   private SortedMap<String, String> writeReleasedProject(String name) throws IOException {
-    return writeReleasedProject(new ReleasedBundle(name, Defaults.Level.INITIAL), project);
+    return writeReleasedProject(new ReleasedBundle(name, Level.INITIAL), project);
   }
 
   /**
@@ -596,14 +600,15 @@ class ReleasedBundlesTest {
   static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
       throws IOException {
     CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
-    if (Files.exists(released.checksumFile())) {
+    if (RECONSTRUCTED.containsKey(released)) {
+      CaseFiles.replaceContents(directory.resolve("deploy"), RECONSTRUCTED.get(released));
+    } else if (Files.exists(released.checksumFile())) {
       String expected = Files.readString(released.checksumFile());
       Map<String, String> committed = CaseFiles.readFiles(directory.resolve("deploy"));
       committed.putAll(stubStatefulSets(expected, released.level()));
       committed.putAll(stubConfigMaps(expected, released.level()));
       committed.putAll(stubAdmissionPolicies(expected));
-      committed.putAll(ReleasedProvisioners.provisionerFiles(
-          Files.readString(directory.resolve("kafka.yaml")), released.level()));
+      committed.putAll(ReleasedProvisioners.provisionerFiles(released));
       CaseFiles.replaceContents(directory.resolve("deploy"), committed);
       SortedMap<String, String> texts = compileToFiles(directory);
       texts.remove(NOTES_FILE);
@@ -614,6 +619,7 @@ class ReleasedBundlesTest {
           .append(file)
           .append('\n'));
       assertEquals(expected, found.toString());
+      RECONSTRUCTED.put(released, texts);
       CaseFiles.replaceContents(directory.resolve("deploy"), texts);
     }
     return CaseFiles.readFiles(directory.resolve("deploy"));
@@ -635,19 +641,21 @@ class ReleasedBundlesTest {
    * Returns stub StatefulSets that contain only the annotation with the defaults version. Stubs for
    * defaults version 1 have no annotation.
    */
-  private static Map<String, String> stubStatefulSets(String checksums, Defaults.Level level) {
+  private static Map<String, String> stubStatefulSets(String checksums, Level level) {
     String annotation =
-        level == Defaults.Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
+        level == Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
     return checksums
         .lines()
         .map(line -> line.substring(line.lastIndexOf(' ') + 1))
         .filter(file -> file.endsWith("-statefulset.yaml"))
         .collect(Collectors.toMap(
-            file -> file, file -> GeneratedFileMarkers.HEADER + "\n" + annotation));
+            file -> file,
+            file -> GeneratedFileMarkers.HEADER + "\nkind: StatefulSet\nmetadata:\n  annotations:\n"
+                + annotation));
   }
 
   /** Returns stub ConfigMaps with only a format policy and the released {@code node.jar}. */
-  private static Map<String, String> stubConfigMaps(String checksums, Defaults.Level level)
+  private static Map<String, String> stubConfigMaps(String checksums, Level level)
       throws IOException {
     String stub = GeneratedFileMarkers.HEADER + "\ndata:\n  format.policy: |\n"
         + ReleasedProvisioners.nodeJarBinaryData(level);
@@ -675,13 +683,16 @@ class ReleasedBundlesTest {
   }
 
   static Compilation compileProject(Path directory) {
-    return compileProject(directory, readCommittedBundles(directory));
+    return compileProject(directory, CompileOptions.NONE);
   }
 
-  static Compilation compileProject(Path directory, CommittedBundles committed) {
+  static Compilation compileProject(Path directory, CompileOptions options) {
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(
-        directory, directory.resolve("kafka.yaml"), Optional.of(committed), findings);
+        new SourceFiles(directory, directory.resolve("kafka.yaml")),
+        readCommittedBundles(directory),
+        options,
+        findings);
     assertEquals(
         List.of(),
         findings.sorted().stream()
@@ -710,10 +721,10 @@ class ReleasedBundlesTest {
   }
 
   private static long countWithNewestDefaults(Map<String, String> texts) {
-    return countWithDefaultsVersion(texts, Defaults.Level.newest());
+    return countWithDefaultsVersion(texts, Upgrades.NEWEST.level());
   }
 
-  private static long countWithDefaultsVersion(Map<String, String> texts, Defaults.Level level) {
+  private static long countWithDefaultsVersion(Map<String, String> texts, Level level) {
     String annotation = DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
     return new TreeMap<>(texts)
         .values().stream().filter(text -> text.contains(annotation)).count();

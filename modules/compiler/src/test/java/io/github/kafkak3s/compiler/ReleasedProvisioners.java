@@ -1,14 +1,18 @@
 package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.Defaults.Level;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
-import io.github.kafkak3s.compiler.cluster.ReleasedProgram;
-import io.github.kafkak3s.compiler.legacy.ReleasedJars;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.PreviousBundle;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
+import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
@@ -17,6 +21,7 @@ import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reconstructs the committed jars and provisioner of fixtures that store only checksums. */
@@ -27,16 +32,25 @@ final class ReleasedProvisioners {
    * Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. From
    * defaults version 9, which has more programs, returns all files.
    */
-  static Map<String, String> provisionerFiles(String kafkaYaml, Level level) throws IOException {
-    boolean isNewest = level == Level.LIVE_READINESS;
-    Defaults defaults = isNewest ? firstWatcherDefaults() : earlyDefaults(level);
+  static Map<String, String> provisionerFiles(ReleasedBundlesTest.ReleasedBundle released)
+      throws IOException {
+    String kafkaYaml = Files.readString(released.directory().resolve("kafka.yaml"));
+    boolean hasAllPrograms = released.level() == Level.LIVE_READINESS;
+    OutputVersions versions =
+        hasAllPrograms ? versionsOfFullFixture(released) : earlyVersions(released.level());
     Map<String, String> files = new TreeMap<>();
     for (KafkaFile file :
         KafkaFileReader.read("kafka.yaml", kafkaYaml, new Findings()).orElseThrow()) {
-      RenderedCluster.render(file, defaults, "", new OptionCatalogues())
+      PreviousBundle none = PreviousBundle.read(file, CommittedBundles.NONE, Set.of());
+      RenderedCluster.render(
+              file,
+              none,
+              CompileOptions.NONE,
+              asFirstGenerated(file, versions),
+              new OptionCatalogues())
           .texts()
           .forEach((name, text) -> {
-            if (isNewest || name.startsWith(file.name() + "-provision")) {
+            if (hasAllPrograms || name.startsWith(file.name() + "-provision")) {
               files.put(file.directory() + "/" + name, GeneratedFileMarkers.HEADER + "\n" + text);
             }
           });
@@ -44,21 +58,43 @@ final class ReleasedProvisioners {
     return files;
   }
 
-  private static Defaults earlyDefaults(Level level) throws IOException {
-    Defaults defaults = new Defaults(level, level);
-    ProgramVersion version =
-        defaults.hasProvisionJob() ? ProgramVersion.JOB : ProgramVersion.INIT_CONTAINER;
-    BundledProgram.Jar jar =
-        BundledProgram.Jar.of("provision.jar", Base64.getDecoder().decode(provisionJar(level)));
-    return defaults.withProvisionerAndJars(
-        version, Map.of(BundledProgram.PROVISION, new ReleasedProgram(version, List.of(jar))));
+  private static OutputVersions asFirstGenerated(KafkaFile file, OutputVersions versions) {
+    Level initialLevel = file.spec().value(KafkaSpec.BOOTSTRAP) ? versions.level() : Level.INITIAL;
+    return new OutputVersions(
+        versions.level(),
+        initialLevel,
+        versions.provisioner(),
+        versions.admissionPolicy(),
+        versions.releasedJars(),
+        true);
   }
 
-  private static Defaults firstWatcherDefaults() throws IOException {
-    Map<String, String> files =
-        CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve("upgrade/deploy"));
-    return ReleasedJars.keepIn(
-        new Defaults(Level.LIVE_READINESS, Level.LIVE_READINESS), files.values(), "");
+  /** Fixtures whose names start with "memory" have the programs of that version. */
+  private static OutputVersions versionsOfFullFixture(ReleasedBundlesTest.ReleasedBundle released)
+      throws IOException {
+    String name = released.name().startsWith("memory") ? "memory" : "upgrade";
+    KafkaFile file = KafkaFileReader.read(
+            "kafka.yaml", readFixtureFile(name + "/kafka.yaml"), new Findings())
+        .orElseThrow()
+        .get(0);
+    CommittedBundles committed =
+        ReleasedBundlesTest.readCommittedBundles(released.directory().resolveSibling(name));
+    return PreviousBundle.read(file, committed, Set.of()).versions().orElseThrow();
+  }
+
+  private static OutputVersions earlyVersions(Level level) throws IOException {
+    ProgramVersion version = Feature.NO_PROVISIONING_JOB.isIn(level)
+        ? ProgramVersion.INIT_CONTAINER
+        : ProgramVersion.JOB;
+    BundledProgram.Jar jar =
+        BundledProgram.Jar.of("provision.jar", Base64.getDecoder().decode(provisionJar(level)));
+    return new OutputVersions(
+        level,
+        level,
+        version,
+        AdmissionPolicyVersion.THIRD,
+        Map.of(BundledProgram.PROVISION, new ReleasedProgram(version, List.of(jar))),
+        true);
   }
 
   /**

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,9 +121,9 @@ class ReplicaMovesTest {
     Path output = project.resolve("deploy");
     Findings findings = new Findings();
     Map<String, String> generated = KafkaCompiler.compile(
-            project,
-            project.resolve("kafka.yaml"),
-            Optional.of(CommittedBundles.of(output, "deploy")),
+            new SourceFiles(project, project.resolve("kafka.yaml")),
+            CommittedBundles.of(output, "deploy"),
+            CompileOptions.NONE,
             findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
         .bundles()

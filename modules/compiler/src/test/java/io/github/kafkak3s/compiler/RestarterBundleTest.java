@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -13,7 +15,6 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,7 +185,10 @@ class RestarterBundleTest {
         """ + spec.indent(2);
     Findings findings = new Findings();
     return GoldenBundles.outputFiles(KafkaCompiler.compile(
-            project, project.resolve("kafka.yaml"), text, Optional.empty(), findings)
+            new SourceFiles(project, project.resolve("kafka.yaml"), text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            findings)
         .orElseThrow(() -> new AssertionError(findings.sorted())));
   }
 }

@@ -3,11 +3,12 @@ package io.github.kafkak3s.compiler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,7 +80,11 @@ class SourceMapTest {
   private static Compilation compile(String text) {
     Findings findings = new Findings();
     Path base = Path.of("").toAbsolutePath();
-    return KafkaCompiler.compile(base, base.resolve("kafka.yaml"), text, Optional.empty(), findings)
+    return KafkaCompiler.compile(
+            new SourceFiles(base, base.resolve("kafka.yaml"), text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
   }
 

@@ -12,8 +12,6 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.compiler.ReleasedBundlesTest.ReleasedBundle;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.UpgradeScope;
 import io.github.kafkak3s.compiler.plan.ConsolePlan;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.PlanReport;
@@ -21,6 +19,7 @@ import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
+import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -46,9 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Upgrades the bundles of all releases, and tests the plans of upgrades and their reverts. */
 class UpgradeTest {
   private static final ReleasedBundle ONE_PASS =
-      new ReleasedBundle("unattended", Defaults.Level.LIVE_READINESS);
+      new ReleasedBundle("unattended", Level.LIVE_READINESS);
   private static final ReleasedBundle FIRST_WATCHER =
-      new ReleasedBundle("upgrade", Defaults.Level.LIVE_READINESS);
+      new ReleasedBundle("upgrade", Level.LIVE_READINESS);
 
   @TempDir
   private Path project;
@@ -75,18 +74,19 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"topics-and-users, 1, 9", "admission-policy, 5, 9", "drill, 6, 7", "backup, 8, 9"})
-  void restartAdoptsTheNewestReachableDefaults(String name, int from, int to) throws IOException {
-    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.ofNumber(from)), project);
+  @CsvSource({"topics-and-users, 1", "admission-policy, 5", "drill, 6", "backup, 8", "memory, 9"})
+  void restartAdoptsTheNewestReachableDefaults(String name, int from) throws IOException {
+    int to = from == 6 ? 7 : Level.values().length;
+    writeReleasedProject(new ReleasedBundle(name, Level.ofNumber(from)), project);
 
     Map<String, String> upgraded = commit(upgrade(UpgradeScope.PROGRAMS_AND_PODS));
 
     Compilation checked = compileProject(project);
     assertEquals(upgraded, filesOf(checked));
     Cluster cluster = checked.clusters().values().iterator().next();
-    assertEquals(to, cluster.defaults().level().number());
-    assertEquals(from, cluster.defaults().initialLevel().number());
-    assertEquals(to == 9, UpgradeNotes.limitations(cluster).isEmpty());
+    assertEquals(to, cluster.versions().level().number());
+    assertEquals(from, cluster.versions().initialLevel().number());
+    assertEquals(from != 6, UpgradeNotes.limitations(cluster).isEmpty());
   }
 
   @Test
@@ -102,7 +102,7 @@ class UpgradeTest {
   @ParameterizedTest
   @ValueSource(strings = {"unattended", "upgrade"})
   void plansUpgradeAndItsRevert(String name) throws IOException {
-    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.LIVE_READINESS), project);
+    writeReleasedProject(new ReleasedBundle(name, Level.LIVE_READINESS), project);
     Compilation released = compileProject(project);
     Compilation upgraded = upgrade(UpgradeScope.PROGRAMS);
     String plan = planOf(upgraded);
@@ -113,8 +113,7 @@ class UpgradeTest {
 
   @Test
   void plansNewAdmissionPolicyByItsEffects() throws IOException {
-    writeReleasedProject(
-        new ReleasedBundle("admission-policy", Defaults.Level.IN_SYNC_READINESS), project);
+    writeReleasedProject(new ReleasedBundle("admission-policy", Level.IN_SYNC_READINESS), project);
 
     assertPlan("admission-policy", planOf(upgrade(UpgradeScope.PROGRAMS)));
   }
@@ -144,7 +143,7 @@ class UpgradeTest {
       """)
   void listsPatchedFieldThatTheNewProgramChangesToo(
       String name, String target, String path, String value, String expected) throws IOException {
-    writeReleasedProject(new ReleasedBundle(name, Defaults.Level.LIVE_READINESS), project);
+    writeReleasedProject(new ReleasedBundle(name, Level.LIVE_READINESS), project);
     assertFalse(planOf(upgrade(UpgradeScope.PROGRAMS)).contains(expected));
 
     addPatch(target, path, value);
@@ -155,8 +154,7 @@ class UpgradeTest {
 
   @Test
   void listsPatchedRuleOfNewAdmissionPolicy() throws IOException {
-    writeReleasedProject(
-        new ReleasedBundle("admission-policy", Defaults.Level.IN_SYNC_READINESS), project);
+    writeReleasedProject(new ReleasedBundle("admission-policy", Level.IN_SYNC_READINESS), project);
     addPatch(
         "ValidatingAdmissionPolicy, name: kafka-k3s.kafka.kafka",
         "/spec/validations/0/expression",
@@ -197,8 +195,7 @@ class UpgradeTest {
   }
 
   private Compilation upgrade(UpgradeScope scope) {
-    return compileProject(
-        project, readCommittedBundles(project).upgrading(scope).adoptingCurrentDefaults());
+    return compileProject(project, CompileOptions.upgrading(scope));
   }
 
   private Map<String, String> commit(Compilation compilation) throws IOException {

@@ -2,17 +2,19 @@ package io.github.kafkak3s.access;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Planner;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -51,7 +53,7 @@ final class AccessProject {
   List<Change> commit(RandomAccessFiles files) throws IOException, GeneralSecurityException {
     files.write(directory);
     Path output = directory.resolve("deploy");
-    CommittedBundles committed = CommittedBundles.of(output, "deploy").adoptingCurrentDefaults();
+    CommittedBundles committed = CommittedBundles.of(output, "deploy");
     Compilation compilation = compileWithoutRejectedLines(committed);
     bundle = compilation.bundles().get(0);
     Planner planner = new Planner();
@@ -59,7 +61,7 @@ final class AccessProject {
     CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     Cluster cluster = ClusterResolver.resolve(
             compilation.allClusters().get(0),
-            Defaults.NEWEST,
+            Upgrades.NEWEST,
             new OptionCatalogues(),
             new Findings(),
             new ArrayList<>())
@@ -77,7 +79,10 @@ final class AccessProject {
     while (true) {
       Findings findings = new Findings();
       Optional<Compilation> compilation = KafkaCompiler.compile(
-          directory, directory.resolve("kafka.yaml"), Optional.of(committed), findings);
+          new SourceFiles(directory, directory.resolve("kafka.yaml")),
+          committed,
+          CompileOptions.GENERATE,
+          findings);
       if (compilation.isPresent()) {
         return compilation.get();
       }

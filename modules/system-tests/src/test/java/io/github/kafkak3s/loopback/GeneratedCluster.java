@@ -11,16 +11,18 @@ import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -157,12 +159,17 @@ public final class GeneratedCluster implements AutoCloseable {
     Path file = Files.writeString(base.resolve("kafka.yaml"), kafkaYaml);
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(
-            base, file, committed.map(deploy -> CommittedBundles.of(deploy, "deploy")), findings)
+            new SourceFiles(base, file),
+            committed
+                .map(deploy -> CommittedBundles.of(deploy, "deploy"))
+                .orElse(CommittedBundles.NONE),
+            CompileOptions.NONE,
+            findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     bundle = compilation.bundles().get(0);
     cluster = ClusterResolver.resolve(
             compilation.files().get(bundle.directory()),
-            Defaults.NEWEST,
+            Upgrades.NEWEST,
             new OptionCatalogues(),
             findings,
             new ArrayList<>())

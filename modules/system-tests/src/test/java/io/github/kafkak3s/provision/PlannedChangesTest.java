@@ -18,9 +18,9 @@ import io.github.kafkak3s.compiler.plan.Detail;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.PlannedProject;
 import io.github.kafkak3s.compiler.plan.RandomKafkaYaml;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.program.memory.CredentialMark;
 import java.nio.file.Files;
@@ -142,7 +142,7 @@ class PlannedChangesTest {
     }
     Path state = Files.write(
         directory.resolve("state"),
-        StateFile.scan(project.bundle().files().values()).lines().stream()
+        BundleFiles.of(project.bundle()).desiredState().lines().stream()
             .map(StateLine::text)
             .toList());
     String servers = cluster.bootstrapServers().get(cluster.preferredClientListener());

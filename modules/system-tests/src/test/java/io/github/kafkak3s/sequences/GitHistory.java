@@ -2,8 +2,10 @@ package io.github.kafkak3s.sequences;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -33,11 +35,10 @@ final class GitHistory {
   /** Generates and commits, unless the returned findings have errors. */
   Findings commit(Declaration declaration) throws IOException {
     Path file = Files.writeString(project.resolve("kafka.yaml"), declaration.toYaml());
-    CommittedBundles committed =
-        CommittedBundles.of(project.resolve("deploy"), "deploy").adoptingCurrentDefaults();
+    CommittedBundles committed = CommittedBundles.of(project.resolve("deploy"), "deploy");
     Findings findings = new Findings();
-    Optional<Compilation> compilation =
-        KafkaCompiler.compile(project, file, Optional.of(committed), findings);
+    Optional<Compilation> compilation = KafkaCompiler.compile(
+        new SourceFiles(project, file), committed, CompileOptions.GENERATE, findings);
     compilation.ifPresent(
         each -> Transitions.compareBundles(committed, each.bundles(), Set.of(), findings));
     if (!findings.hasErrors()) {

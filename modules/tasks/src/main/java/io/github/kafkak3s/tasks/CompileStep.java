@@ -1,13 +1,15 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.ParentCommit;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.compiler.transition.ComparisonListener;
-import io.github.kafkak3s.compiler.transition.ParentCommit;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
@@ -45,7 +47,8 @@ public record CompileStep(
     boolean isFileConfigured,
     Path outputDirectory,
     String environment,
-    CommittedBundles committed) {
+    CommittedBundles committed,
+    CompileOptions options) {
   /** The default output directory, relative to the project. */
   public static final String DEFAULT_OUTPUT_DIRECTORY = "deploy";
 
@@ -65,26 +68,25 @@ public record CompileStep(
         file != null,
         output,
         environment,
-        CommittedBundles.of(output, projectRelativeName(module.paths(), output)));
+        CommittedBundles.of(output, projectRelativeName(module.paths(), output)),
+        CompileOptions.NONE);
   }
 
   /**
-   * Returns a copy for goals that prepare the next commit. It compares edited topics with the last
-   * commit, and adopts the defaults of the current plugin version that restart no pods.
+   * Returns a copy for goals that prepare the next commit, which compare edited topics with the
+   * last commit.
    */
-  CompileStep withCurrentPluginDefaults() {
-    return withCommitted(committed.adoptingCurrentDefaults().withParents(this::readParents));
-  }
-
-  CompileStep withCommitted(CommittedBundles bundles) {
-    return new CompileStep(module, file, isFileConfigured, outputDirectory, environment, bundles);
+  CompileStep forNextCommit(CompileOptions chosen) {
+    CommittedBundles withParents = committed.withParents(this::readParents);
+    return new CompileStep(
+        module, file, isFileConfigured, outputDirectory, environment, withParents, chosen);
   }
 
   private List<ParentCommit> readParents() {
     List<ParentCommit> parents = new ArrayList<>();
     ChangedFiles.sinceParents(outputDirectory)
-        .forEach((id, changes) ->
-            parents.add(new ParentCommit(id, committed.ofOtherCommit(id, changes.oldContents()))));
+        .forEach((id, changes) -> parents.add(new ParentCommit(
+            id, committed.ofOtherCommit(id + ":" + relativeOutputPath(), changes.oldContents()))));
     return parents;
   }
 
@@ -232,7 +234,7 @@ public record CompileStep(
   Compilation recompileWithAcceptedChanges(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation
-        : compile(committed.withAcceptedChanges(accepted), new Findings()).orElseThrow();
+        : compile(options.accepting(accepted), new Findings()).orElseThrow();
   }
 
   /** Returns the {@code generate} command that writes the output of this step. */
@@ -286,13 +288,13 @@ public record CompileStep(
       }
       return Optional.empty();
     }
-    Optional<Compilation> compilation = compile(committed, findings);
+    Optional<Compilation> compilation = compile(options, findings);
     compilation.ifPresent(new SelectionNotices(this)::print);
     return compilation;
   }
 
-  Optional<Compilation> compile(CommittedBundles deployedBundles, Findings findings) {
-    return KafkaCompiler.compile(paths().base(), file, Optional.of(deployedBundles), findings)
+  Optional<Compilation> compile(CompileOptions chosen, Findings findings) {
+    return KafkaCompiler.compile(new SourceFiles(paths().base(), file), committed, chosen, findings)
         .flatMap(all -> selectEnvironment(all, findings));
   }
 

@@ -3,6 +3,7 @@ package io.github.kafkak3s.tasks;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Confirmation;
 import io.github.kafkak3s.compiler.cluster.RetentionRequest;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -35,8 +36,8 @@ record ConfirmedDeletions(List<Confirmation> confirmations) {
     }
     step.requireSingleEnvironment(compilation);
     Bundle bundle = compilation.bundles().get(0);
-    StateFile state = StateFile.scan(bundle.files().values());
-    StateFile former = StateFile.scan(step.committed().readConfigMaps(bundle.directory()));
+    StateFile state = BundleFiles.of(bundle).desiredState();
+    StateFile former = step.committed().read(bundle.directory()).desiredState();
     for (Confirmation confirmation : confirmations) {
       String topic = confirmation.topic();
       if (!state.has(StateLine.Kind.TOPIC, topic)) {

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.tasks;
 
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.lint.report.FindingFormatter;
 import io.github.kafkak3s.operations.git.ChangedFiles;

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlSource;
@@ -47,7 +48,8 @@ record FixTask(CompileStep step, LintOptions options) {
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(
         sources,
-        Optional.of(CommittedBundles.of(paths.base().resolve(outputName), outputName)),
+        CommittedBundles.of(paths.base().resolve(outputName), outputName),
+        CompileOptions.NONE,
         findings);
     if (compilation.isEmpty()) {
       return new LintOutcome(false, findings.sorted(), Set.of());

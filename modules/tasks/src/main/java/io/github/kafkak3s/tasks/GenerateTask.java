@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
@@ -26,9 +27,8 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
     ConfirmedDeletions deletions = ConfirmedDeletions.parse(deleteRecords);
-    CompileStep renewing = step.withCommitted(
-            step.committed().withConfirmations(deletions.confirmations()))
-        .withCurrentPluginDefaults();
+    CompileStep renewing =
+        step.forNextCommit(CompileOptions.GENERATE.confirming(deletions.confirmations()));
     PlanStep.run(renewing, "generate", (compilation, plan) -> {
       deletions.requireEffect(renewing, compilation);
       writeManifests(renewing, compilation, accepted, plan);

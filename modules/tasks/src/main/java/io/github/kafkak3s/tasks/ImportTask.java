@@ -1,8 +1,11 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
@@ -190,8 +193,11 @@ final class ImportTask {
 
   private Optional<ManifestModel> compileToModel(String text) {
     Findings faults = new Findings();
-    Optional<Compilation> compilation =
-        KafkaCompiler.compile(paths.base(), file, text, Optional.empty(), faults);
+    Optional<Compilation> compilation = KafkaCompiler.compile(
+        new SourceFiles(paths.base(), file, text),
+        CommittedBundles.NONE,
+        CompileOptions.NONE,
+        faults);
     if (compilation.isEmpty() || faults.hasErrors()) {
       return Optional.empty();
     }

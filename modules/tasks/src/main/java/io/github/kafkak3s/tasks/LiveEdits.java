@@ -8,7 +8,7 @@ import io.github.kafkak3s.compiler.plan.MarkdownPlan;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.PlanReport;
 import io.github.kafkak3s.compiler.plan.Planner;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -53,7 +53,8 @@ final class LiveEdits {
         true,
         step.outputDirectory(),
         step.environment(),
-        runningBundle());
+        runningBundle(),
+        step.options());
     try {
       Compilation compilation = next.compileAndPrintFindings("run").orElseThrow();
       RunnableCluster cluster = StartTask.requireSingleCluster(next, compilation);
@@ -87,7 +88,7 @@ final class LiveEdits {
     bundle
         .files()
         .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
-    return CommittedBundles.of(runFile("no-bundles"), BASE_NAME).ofOtherCommit(BASE_NAME, files);
+    return CommittedBundles.NONE.ofOtherCommit(BASE_NAME, files);
   }
 
   private Path runFile(String name) {

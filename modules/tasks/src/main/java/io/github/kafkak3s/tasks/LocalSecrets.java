@@ -3,10 +3,10 @@ package io.github.kafkak3s.tasks;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -48,7 +48,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedCaS
    */
   static Optional<Cluster> resolveCluster(KafkaFile source) {
     return ClusterResolver.resolve(
-        source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
+        source, Upgrades.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
   }
 
   static Path resolveSecretsPath(BuildModule module, Cluster cluster, File configuredDirectory) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks;
 
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.operations.git.BaseCommit;
@@ -19,7 +20,7 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
   public void run(CompileStep step) throws TaskFailureException {
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
-    CompileStep renewing = step.withCurrentPluginDefaults();
+    CompileStep renewing = step.forNextCommit(CompileOptions.GENERATE);
     PlanStep.run(renewing, "plan", (compilation, plan) -> {
       Optional<DeployedBundles> found = findDeployedBundles(renewing);
       if (found.isEmpty()) {

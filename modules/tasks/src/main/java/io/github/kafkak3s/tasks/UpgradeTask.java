@@ -1,13 +1,15 @@
 package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.UpgradeScope;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.UpgradeScope;
-import io.github.kafkak3s.compiler.legacy.DowngradeChain;
-import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
+import io.github.kafkak3s.compiler.previous.UnusableBundleException;
+import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,17 +31,21 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
       throws TaskFailureException {
     requireNoPendingChange(step, committed);
     UpgradeScope scope = restartKafka ? UpgradeScope.PROGRAMS_AND_PODS : UpgradeScope.PROGRAMS;
-    CompileStep upgrading =
-        step.withCommitted(step.committed().upgrading(scope)).withCurrentPluginDefaults();
+    CompileStep upgrading = step.forNextCommit(CompileOptions.upgrading(scope));
     Findings findings = new Findings();
-    Optional<Compilation> result = upgrading.compile(upgrading.committed(), findings);
+    Optional<Compilation> result = upgrading.compile(upgrading.options(), findings);
     if (findings.hasErrors()) {
       new Console(step.module()).failOnErrors(step.fileName(), findings);
     }
     Compilation upgraded = result.orElseThrow();
     requireCompleteUpgrade(step, committed, upgraded);
     if (restartKafka) {
-      requireOneRollingUpdate(upgrading, upgraded);
+      try {
+        requireOneRollingUpdate(upgrading, upgraded);
+      } catch (UnusableBundleException e) {
+        findings.add(e.finding());
+        step.failOnErrors(findings);
+      }
     }
     if (dryRun) {
       Findings transitions = new Findings();
@@ -71,11 +77,10 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
   private void requireCompleteUpgrade(CompileStep step, Compilation committed, Compilation upgraded)
       throws TaskFailureException {
     for (Cluster cluster : upgraded.clusters().values()) {
-      Defaults.Level level =
-          committed.clusters().get(cluster.directory()).defaults().level();
-      Defaults.Level target = restartKafka ? DowngradeChain.newestLevelReachableFrom(level) : level;
+      Level level = committed.clusters().get(cluster.directory()).versions().level();
+      Level target = restartKafka ? Upgrades.newestLevelReachableFrom(level) : level;
       if (!new OutdatedParts(cluster).withoutRestart().isEmpty()
-          || !cluster.defaults().isAtLeast(target)) {
+          || cluster.versions().level().compareTo(target) < 0) {
         List<String> reasons = new ArrayList<>(upgraded.notes());
         reasons.removeAll(committed.notes());
         throw new TaskFailureException(
@@ -96,14 +101,9 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
       throws TaskFailureException {
     for (Cluster cluster : upgraded.clusters().values()) {
       boolean skipsLevel = step.committed().parents().stream()
-          .flatMap(parent ->
-              parent
-                  .bundles()
-                  .readFilesEndingWith(cluster.directory(), "-statefulset.yaml")
-                  .stream())
-          .map(text -> DowngradeChain.newestLevelReachableFrom(
-              DefaultsAnnotation.parseDefaults(text).level()))
-          .anyMatch(reachable -> reachable.compareTo(cluster.defaults().level()) < 0);
+          .flatMap(parent -> parent.read(cluster.directory(), VersionReader::levelsIn).stream())
+          .map(Upgrades::newestLevelReachableFrom)
+          .anyMatch(reachable -> reachable.compareTo(cluster.versions().level()) < 0);
       if (skipsLevel) {
         throw new TaskFailureException(
             "%s/%s needs two rolling updates. Commit the first, wait until it has rolled out, and then upgrade again"

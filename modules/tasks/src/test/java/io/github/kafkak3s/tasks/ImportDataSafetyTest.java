@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.LintContext;
@@ -63,7 +66,10 @@ class ImportDataSafetyTest {
     String text = taskFor(config, "3").generateKafkaYaml(directory, null);
 
     Compilation compilation = KafkaCompiler.compile(
-            directory, directory.resolve("new.yaml"), text, Optional.empty(), new Findings())
+            new SourceFiles(directory, directory.resolve("new.yaml"), text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            new Findings())
         .orElseThrow();
     ManifestSet manifests = ManifestSet.of(compilation.bundles().get(0), "", new Findings());
     KafkaNode broker = ManifestModel.of(manifests, LintContext.NONE, new OptionCatalogues())

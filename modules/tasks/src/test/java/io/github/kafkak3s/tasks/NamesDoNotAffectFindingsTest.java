@@ -3,7 +3,10 @@ package io.github.kafkak3s.tasks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,7 +122,12 @@ class NamesDoNotAffectFindingsTest {
     Path file = directory.resolve("kafka.yaml");
     String text = KAFKA_YAML.formatted(names.toArray());
     Findings findings = new Findings();
-    if (KafkaCompiler.compile(directory, file, text, Optional.empty(), findings).isPresent()) {
+    if (KafkaCompiler.compile(
+            new SourceFiles(directory, file, text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            findings)
+        .isPresent()) {
       FixTask.createLinter(
               new ProjectPaths(directory, directory),
               options,

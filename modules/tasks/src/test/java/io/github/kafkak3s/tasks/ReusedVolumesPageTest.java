@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -13,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -47,10 +49,9 @@ class ReusedVolumesPageTest {
     assertTrue(page.contains("-l kafka-k3s/cluster=" + name + "\n"), page);
     assertTrue(page.contains(claim), page);
     String statefulSet = KafkaCompiler.compile(
-            repository,
-            repository.resolve("kafka.yaml"),
-            imported,
-            Optional.empty(),
+            new SourceFiles(repository, repository.resolve("kafka.yaml"), imported),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
             new Findings())
         .orElseThrow()
         .bundles()

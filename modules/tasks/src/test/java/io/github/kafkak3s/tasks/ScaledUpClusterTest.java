@@ -10,8 +10,10 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LineEdits;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -28,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,9 +64,9 @@ class ScaledUpClusterTest {
     Path file = Files.writeString(project.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(
-            project,
-            file,
-            Optional.of(CommittedBundles.of(project.resolve("deploy"), "deploy")),
+            new SourceFiles(project, file),
+            CommittedBundles.of(project.resolve("deploy"), "deploy"),
+            CompileOptions.NONE,
             findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     assertEquals(List.of(), findings.sorted());

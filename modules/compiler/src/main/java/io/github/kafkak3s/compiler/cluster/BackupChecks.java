@@ -8,6 +8,7 @@ import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
@@ -73,7 +74,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
                   .formatted(Threshold.GUARDED_FORMAT.since()));
     }
     if ((backup.restoresAutomatically() || backup.restore().isPresent())
-        && !cluster.defaults().keepsFirstBackupJar()
+        && cluster.has(Feature.SIMULTANEOUS_BACKUPS)
         && !cluster.release().isAtLeast(Threshold.CLEANER_KEEPS_LAST_BATCH)) {
       findings.add(
           WRONG_TYPE,

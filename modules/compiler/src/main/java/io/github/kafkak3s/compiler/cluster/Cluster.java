@@ -6,6 +6,8 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.compiler.spec.NetworkPolicySpec;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.Role;
@@ -22,7 +24,9 @@ import java.util.Set;
  * fields that need no computation from {@link #spec}.
  *
  * @param file the cluster as declared in kafka.yaml
- * @param defaults the defaults of the bundle
+ * @param versions the versions of the generated output
+ * @param previous the state that the previous bundle records
+ * @param confirmedDeletions the deletions of records that the user confirms in this run
  * @param release the Kafka release
  * @param image the image of every Kafka container
  * @param listeners the listeners, ordered by purpose (brokers, clients, controllers, external),
@@ -34,7 +38,9 @@ import java.util.Set;
  */
 public record Cluster(
     KafkaFile file,
-    Defaults defaults,
+    OutputVersions versions,
+    PreviousState previous,
+    List<Confirmation> confirmedDeletions,
     KafkaRelease release,
     Image image,
     List<Listener> listeners,
@@ -44,6 +50,11 @@ public record Cluster(
     Optional<Security> security) {
   public KafkaSpec spec() {
     return file.spec();
+  }
+
+  /** Returns whether the versions of this cluster's bundle include a feature. */
+  public boolean has(Feature feature) {
+    return versions.has(feature);
   }
 
   /** Returns the cluster's name, which is a valid DNS label. */
@@ -109,8 +120,8 @@ public record Cluster(
   public boolean restarterDeletesStuckJobs() {
     return spec().value(KafkaSpec.RESTARTER)
         && backup().filter(Backup::isScheduled).isPresent()
-        && !defaults.versionOf(BundledProgram.BACKUP).isBefore(ProgramVersion.FIRST_WATCHER)
-        && !defaults.versionOf(BundledProgram.RESTARTER).isBefore(ProgramVersion.FIRST_WATCHER);
+        && has(Feature.REPLACEABLE_BACKUP_JOBS)
+        && has(Feature.STUCK_JOB_DELETION);
   }
 
   /**
@@ -120,7 +131,7 @@ public record Cluster(
   public boolean includesNamespaceObject() {
     boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
     return spec().value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
-        && (!isKubernetes || defaults.createsSystemNamespaces());
+        && (!isKubernetes || !has(Feature.NO_SYSTEM_NAMESPACES));
   }
 
   /** Returns the namespaces that may connect to client listeners; empty for every namespace. */
@@ -152,13 +163,8 @@ public record Cluster(
   /** Only the provisioner resumes the retention that a restore has suspended. */
   private boolean needsProvisionerAfterRestore() {
     return backup().isPresent()
-        && hasCurrentProvisioner()
+        && has(Feature.CONTINUOUS_PROVISIONER)
         && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
-  }
-
-  /** Returns false if the bundle keeps a provisioner that applies each commit only once. */
-  public boolean hasCurrentProvisioner() {
-    return !defaults.provisioner().isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   /** Returns whether the provisioner creates or revokes any users. */
@@ -183,15 +189,15 @@ public record Cluster(
    * replicas to existing topics.
    */
   public boolean isScaledUp() {
-    return hasDynamicQuorum() || defaults.quorum().isScaledUp() || raisesDefaultReplicationFactor();
+    return hasDynamicQuorum() || previous.quorum().isScaledUp() || raisesDefaultReplicationFactor();
   }
 
   /**
    * Returns whether adding brokers to the running cluster raises its default replication factor.
    */
   private boolean raisesDefaultReplicationFactor() {
-    CommittedQuorumState formed = defaults.quorum();
-    return !defaults.hasProvisionJob()
+    CommittedQuorumState formed = previous.quorum();
+    return has(Feature.PROVISIONER_DEPLOYMENT)
         && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS_PROPERTY))
         && formed.voters().size() < nodes().size()
         && formed.defaultReplicationFactor()
@@ -202,7 +208,7 @@ public record Cluster(
 
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
   public boolean detectsBootstrapAutomatically() {
-    return defaults.detectsBootstrapAutomatically(release);
+    return versions.detectsBootstrapAutomatically(release);
   }
 
   public boolean hasExporter() {

@@ -12,6 +12,7 @@ import io.github.kafkak3s.compiler.spec.NetworkPolicySpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.TargetSpec;
 import io.github.kafkak3s.compiler.spec.UserSpec;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -45,49 +46,44 @@ public final class ClusterResolver {
 
   private final KafkaFile file;
   private final KafkaSpec spec;
-  private final Defaults defaults;
+
   private final Findings findings;
   private final List<String> notes;
   private final OptionCatalogues catalogues;
 
-  private ClusterResolver(
-      KafkaFile file,
-      Defaults defaults,
-      OptionCatalogues catalogues,
-      Findings findings,
-      List<String> notes) {
+  /**
+   * Creates a resolver for one cluster.
+   *
+   * @param catalogues the config properties of each Kafka release, shared by all clusters in a run
+   * @param notes receives informational messages
+   */
+  public ClusterResolver(
+      KafkaFile file, OptionCatalogues catalogues, Findings findings, List<String> notes) {
     this.file = file;
-    this.defaults = defaults;
     this.spec = file.spec();
     this.catalogues = catalogues;
     this.findings = findings;
     this.notes = notes;
   }
 
-  /**
-   * Resolves one cluster.
-   *
-   * @param defaults the defaults of the bundle
-   * @param catalogues the config properties of each Kafka release, shared by all clusters in a run
-   * @param notes receives informational messages
-   * @return the cluster, or empty if an error was reported
-   */
+  /** Resolves a cluster that has no previous bundle. Returns empty if an error was reported. */
   public static Optional<Cluster> resolve(
       KafkaFile file,
-      Defaults defaults,
+      OutputVersions versions,
       OptionCatalogues catalogues,
       Findings findings,
       List<String> notes) {
-    int before = findings.errorCount();
-    Optional<Cluster> cluster =
-        new ClusterResolver(file, defaults, catalogues, findings, notes).resolve();
-    return findings.errorCount() > before ? Optional.empty() : cluster;
+    return new ClusterResolver(file, catalogues, findings, notes)
+        .resolve(versions, PreviousState.NONE, List.of());
   }
 
-  private Optional<Cluster> resolve() {
+  /** Returns the cluster, or empty if an error was reported. */
+  public Optional<Cluster> resolve(
+      OutputVersions versions, PreviousState previous, List<Confirmation> confirmedDeletions) {
+    int earlierErrors = findings.errorCount();
     Optional<KafkaRelease> known = resolveRelease();
     List<Listener> listeners = new ListenerResolver(spec, findings).resolve();
-    new NameChecks(defaults.quorum().isScaledUp(), findings).check(file);
+    new NameChecks(previous.quorum().isScaledUp(), findings).check(file);
     if (known.isEmpty()) {
       return Optional.empty();
     }
@@ -106,11 +102,11 @@ public final class ClusterResolver {
         each -> new ReservedPrincipals(spec, file.name(), findings).check(each, listeners));
     String reference = image.map(Image::reference).orElse("");
     List<Pool> resolved = new PoolResolver(
-            file, defaults, release, catalogue, listeners, security, findings)
+            file, versions, previous.quorum(), release, catalogue, listeners, security, findings)
         .resolve(reference);
     new ExposureResolver(spec, findings).checkExternalPorts(listeners, resolved);
     rejectUnknownPodsInReformat(resolved);
-    if (defaults.detectsBootstrapAutomatically(release)
+    if (versions.detectsBootstrapAutomatically(release)
         && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
       notes.add(
           "spec.reformat no longer has any effect, so you can remove it. A controller with an "
@@ -128,7 +124,17 @@ public final class ClusterResolver {
         ? List.of()
         : new TopicResolver(spec, catalogue, resolved, findings).resolve();
     Cluster cluster = new Cluster(
-        file, defaults, release, image.get(), listeners, resolved, budgets, topics, security);
+        file,
+        versions,
+        previous,
+        confirmedDeletions,
+        release,
+        image.get(),
+        listeners,
+        resolved,
+        budgets,
+        topics,
+        security);
     checkPassThroughFields(cluster);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);
@@ -139,7 +145,7 @@ public final class ClusterResolver {
           "spec.restarter has no effect on updates, because the cluster has no PodDisruptionBudget. "
               + "Kubernetes restarts the pods of each node pool independently of the other pools");
     }
-    return Optional.of(cluster);
+    return findings.errorCount() > earlierErrors ? Optional.empty() : Optional.of(cluster);
   }
 
   /** Validates the kafka.yaml fields that are used as they are written. */

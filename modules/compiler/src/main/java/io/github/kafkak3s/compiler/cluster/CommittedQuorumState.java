@@ -13,30 +13,16 @@ import java.util.Set;
  * @param defaultReplicationFactor the committed default replication factor;
  *     {@code Integer.MAX_VALUE} if unknown
  * @param addsReplicasToExistingTopics whether the provisioner adds replicas to existing topics
- * @param usesOnlyFormatPolicy whether the {@code bootstrap} and {@code reformat} fields alone
- *     decide which controllers may format an empty disk, without an automatic check
- * @param placement the committed brokers
- * @param topics the earlier declarations of the topics
  */
 public record CommittedQuorumState(
     Map<String, String> voters,
     boolean isDynamic,
     Set<String> images,
     int defaultReplicationFactor,
-    boolean addsReplicasToExistingTopics,
-    boolean usesOnlyFormatPolicy,
-    CommittedPlacement placement,
-    TopicHistory topics) {
+    boolean addsReplicasToExistingTopics) {
   /** The empty quorum, for a cluster that has no committed bundle. */
-  public static final CommittedQuorumState NONE = new CommittedQuorumState(
-      Map.of(),
-      false,
-      Set.of(),
-      Integer.MAX_VALUE,
-      false,
-      false,
-      CommittedPlacement.NONE,
-      TopicHistory.NONE);
+  public static final CommittedQuorumState NONE =
+      new CommittedQuorumState(Map.of(), false, Set.of(), Integer.MAX_VALUE, false);
 
   public CommittedQuorumState {
     voters = Map.copyOf(voters);

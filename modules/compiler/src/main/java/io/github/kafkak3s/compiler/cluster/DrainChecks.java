@@ -61,7 +61,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
   private void rejectNonBrokerPod(Located<String> pod, List<String> brokers) {
     boolean isController =
         cluster.controllers().stream().anyMatch(node -> node.podName().equals(pod.value()));
-    boolean wasBroker = cluster.defaults().quorum().placement().brokers().containsKey(pod.value());
+    boolean wasBroker = cluster.previous().placement().brokers().containsKey(pod.value());
     String help = wasBroker
         ? "keep the broker in spec.nodePools until spec.drain has moved all its replicas away. "
             + "Then remove it from both fields in a later commit"

@@ -8,6 +8,8 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.StorageSpec;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
@@ -27,7 +29,8 @@ import java.util.TreeMap;
 /** Resolves the node pools: node ids, names, addresses, the quorum and each node's Kafka config. */
 record PoolResolver(
     KafkaFile file,
-    Defaults defaults,
+    OutputVersions versions,
+    CommittedQuorumState committedQuorum,
     KafkaRelease release,
     OptionCatalogue catalogue,
     List<Listener> listeners,
@@ -171,10 +174,10 @@ record PoolResolver(
         }
       }
     }
-    Quorum kept = Quorum.of(List.copyOf(voters.values()), defaults.quorum(), release);
+    Quorum kept = Quorum.of(List.copyOf(voters.values()), committedQuorum, release);
     boolean mayGrow =
-        (!file.spec().value(KafkaSpec.BOOTSTRAP) || defaults.detectsBootstrapAutomatically(release))
-            && defaults.allowsNewControllers()
+        (!file.spec().value(KafkaSpec.BOOTSTRAP) || versions.detectsBootstrapAutomatically(release))
+            && versions.has(Feature.QUORUM_GROWTH)
             && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
     return mayGrow ? kept.dynamicIfScalingUp(image) : kept;
   }
@@ -196,7 +199,7 @@ record PoolResolver(
         NodeOptions.mergeConfigs(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
     Replication replication = Replication.of(release, brokers, config);
     Map<String, String> retention = numbered.roles().contains(Role.BROKER)
-            && defaults.limitsRetentionByDisk()
+            && versions.has(Feature.RETENTION_BY_DISK_SIZE)
             && file.spec().existingLogDir().isEmpty()
         ? DefaultRetention.defaultRetentionProperties(
             new BrokerConfig(config, catalogue),

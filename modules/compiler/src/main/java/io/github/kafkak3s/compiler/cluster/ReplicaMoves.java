@@ -39,7 +39,7 @@ public record ReplicaMoves(
     CommittedPlacement committed =
         cluster.pools().stream().anyMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()))
             ? CommittedPlacement.NONE
-            : cluster.defaults().quorum().placement();
+            : cluster.previous().placement();
     List<String> drain = Located.withoutLocations(cluster.spec().value(KafkaSpec.DRAIN));
     SortedSet<Integer> added = new TreeSet<>();
     SortedSet<Integer> draining = new TreeSet<>();
@@ -57,7 +57,7 @@ public record ReplicaMoves(
     }
     SortedMap<String, Integer> shrinking = new TreeMap<>();
     for (Topic topic : cluster.topics()) {
-      int former = cluster.defaults().quorum().topics().highestReplicationFactorOf(topic);
+      int former = cluster.previous().topics().highestReplicationFactorOf(topic);
       if (topic.replicationFactor().orElse(former) < former) {
         shrinking.put(topic.name(), former);
       }

@@ -4,8 +4,10 @@ import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -22,15 +24,20 @@ public record RetentionRequest(
   public static Map<String, Set<RetentionRequest>> byTopic(StateFile state) {
     Map<String, Set<RetentionRequest>> requests = new HashMap<>();
     for (StateLine line : state.lines(StateLine.Kind.REPLACES)) {
-      Map<String, String> settings = line.settings();
-      for (RetentionLimit limit : RetentionLimit.values()) {
-        String amount = settings.getOrDefault(limit.token(), "");
-        if (amount.matches("-1|[0-9]+") && settings.containsKey("id")) {
-          requests
-              .computeIfAbsent(line.name(), topic -> new LinkedHashSet<>())
-              .add(new RetentionRequest(
-                  limit, TopicRetention.parseAmount(amount), settings.get("id"), line.isGuarded()));
-        }
+      requests.computeIfAbsent(line.name(), topic -> new LinkedHashSet<>()).addAll(in(line));
+    }
+    return requests;
+  }
+
+  /** Returns the requests in a {@code replaces} line, or none if the line is invalid. */
+  public static List<RetentionRequest> in(StateLine line) {
+    List<RetentionRequest> requests = new ArrayList<>();
+    Map<String, String> settings = line.settings();
+    for (RetentionLimit limit : RetentionLimit.values()) {
+      String amount = settings.getOrDefault(limit.token(), "");
+      if (amount.matches("-1|[0-9]+") && settings.containsKey("id")) {
+        requests.add(new RetentionRequest(
+            limit, TopicRetention.parseAmount(amount), settings.get("id"), line.isGuarded()));
       }
     }
     return requests;

@@ -22,15 +22,11 @@ import java.util.function.Supplier;
  * @param generated the topics in the output directory
  * @param parents the topics of the last commit, or of both sides of a merge, by commit id. Without
  *     Git, the output directory is the only parent
- * @param confirmations the deletions that the user confirms in this run
  */
 public record TopicHistory(
-    CommittedTopics generated,
-    Supplier<SortedMap<String, CommittedTopics>> parents,
-    List<Confirmation> confirmations) {
+    CommittedTopics generated, Supplier<SortedMap<String, CommittedTopics>> parents) {
   /** The history of a cluster that has no bundle yet. */
-  public static final TopicHistory NONE =
-      new TopicHistory(CommittedTopics.NONE, TreeMap::new, List.of());
+  public static final TopicHistory NONE = new TopicHistory(CommittedTopics.NONE, TreeMap::new);
 
   /** The provisioner recognizes the ids of earlier releases by their length of 12. */
   private static final int ID_LENGTH = 16;
@@ -38,8 +34,11 @@ public record TopicHistory(
   /**
    * Returns a topic's requests in the next bundle. Earlier requests are carried forward, because
    * their commits may never have been deployed.
+   *
+   * @param confirmations the deletions that the user confirms in this run
    */
-  public List<RetentionRequest> requestsFor(Topic topic, TopicRetention nextDefaults) {
+  public List<RetentionRequest> requestsFor(
+      Topic topic, TopicRetention nextDefaults, List<Confirmation> confirmations) {
     if (topic.isAbsent()) {
       return List.of();
     }

@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import io.github.kafkak3s.compiler.render.ExporterRenderer;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.Volumes;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import java.util.List;
 
 /**

@@ -3,81 +3,49 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.render.LegacyOutputHooks;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the downgrades that a cluster's {@link Defaults} require. */
+/** Applies the downgrades for the features that a cluster's bundle lacks. */
 public final class DowngradeChain implements LegacyOutputHooks {
   private final Cluster cluster;
-  private final Defaults defaults;
   private final List<Downgrade> downgrades = new ArrayList<>();
 
   public DowngradeChain(Cluster cluster) {
     this.cluster = cluster;
-    this.defaults = cluster.defaults();
-    if (!defaults.isAtLeast(Level.PROGRAM_CONFIG_MAPS)) {
-      downgrades.add(new BeforeHostNetworkClients(cluster));
-      downgrades.add(new BeforeAggregatedCertificateAlert());
+    unless(Feature.HOST_NETWORK_CLIENTS, new BeforeHostNetworkClients(cluster));
+    unless(Feature.AGGREGATED_CERTIFICATE_ALERT, new BeforeAggregatedCertificateAlert());
+    unless(Feature.LIVE_READINESS, new BeforeLiveReadiness(cluster));
+    unless(Feature.PROGRAM_CONFIG_MAPS, new BeforeProgramConfigMaps(cluster));
+    unless(Feature.CERTIFICATE_RELOAD, new BeforeCertificateReload(cluster));
+    unless(Feature.READINESS_AGENT, new BeforeReadinessAgent(cluster));
+    unless(Feature.IN_SYNC_READINESS, new BeforeInSyncReadiness(cluster));
+    unless(Feature.NO_PROVISIONING_JOB, new BeforeProvisionerDeployment(cluster));
+    unless(Feature.SAFER_STARTUP, new BeforeSaferStartup(cluster));
+    unless(Feature.STABLE_ANTI_AFFINITY, new BeforeStableAntiAffinity(cluster));
+    if (cluster.has(Feature.IN_SYNC_READINESS)) {
+      unless(Feature.NO_READINESS_SCRIPT, new ReadinessScript(cluster));
     }
-    for (int number = Level.newest().number(); number > defaults.level().number(); number--) {
-      downgrades.add(downgradeFor(Level.ofNumber(number)));
-    }
-    if (!defaults.formedSince(Level.READINESS_AGENT)
-        && defaults.isAtLeast(Level.IN_SYNC_READINESS)) {
-      downgrades.add(new ReadinessScript(cluster));
-    }
-    if (!cluster.hasCurrentProvisioner()) {
-      downgrades.add(new OnePassProvisioner(cluster));
-    }
-    if (defaults.provisioner().isBefore(ProgramVersion.FIRST_MOVER)) {
-      downgrades.add(new ReleasedProvisioner(cluster));
-    }
-    if (defaults.keepsFirstBackupJar()) {
-      downgrades.add(new ReleasedBackup(cluster));
-    }
-    if (defaults.admissionPolicy() != AdmissionPolicyVersion.CURRENT) {
-      downgrades.add(new LegacyAdmissionPolicy(cluster));
-    }
+    unless(Feature.CONTINUOUS_PROVISIONER, new OnePassProvisioner(cluster));
+    unless(Feature.REPLICA_MOVES, new ReleasedProvisioner(cluster));
+    unless(Feature.SIMULTANEOUS_BACKUPS, new ReleasedBackup(cluster));
+    unless(Feature.POLICY_REQUIRES_DRAIN, new LegacyAdmissionPolicy(cluster));
   }
 
-  private Downgrade downgradeFor(Level level) {
-    return switch (level) {
-      case LIVE_READINESS -> new BeforeLiveReadiness(cluster);
-      case PROGRAM_CONFIG_MAPS -> new BeforeProgramConfigMaps(cluster);
-      case CERTIFICATE_RELOAD -> new BeforeCertificateReload(cluster);
-      case READINESS_AGENT -> new BeforeReadinessAgent(cluster);
-      case IN_SYNC_READINESS -> new BeforeInSyncReadiness(cluster);
-      case PROVISIONER_DEPLOYMENT -> new BeforeProvisionerDeployment(cluster);
-      case SAFER_STARTUP -> new BeforeSaferStartup(cluster);
-      case STABLE_ANTI_AFFINITY -> new BeforeStableAntiAffinity(cluster);
-      case INITIAL -> throw new IllegalArgumentException("there is no level before " + level);
-    };
-  }
-
-  /**
-   * Returns the newest defaults version that one rolling update can safely reach from the committed
-   * version.
-   *
-   * <p>Brokers at version 6 load {@code node.jar} directly from their pool's ConfigMap. Version 8
-   * removes the jar from that ConfigMap, so a container that restarted before its pod was replaced
-   * could not start. A bundle at version 6 therefore first moves to version 7, in which each pod
-   * keeps a copy of the jar.
-   */
-  public static Level newestLevelReachableFrom(Level committed) {
-    return committed == Level.READINESS_AGENT ? Level.CERTIFICATE_RELOAD : Level.newest();
+  private void unless(Feature feature, Downgrade downgrade) {
+    if (!cluster.has(feature)) {
+      downgrades.add(downgrade);
+    }
   }
 
   @Override
   public boolean includes(HasMetadata object) {
-    return defaults.isAtLeast(Level.PROGRAM_CONFIG_MAPS)
+    return cluster.has(Feature.PROGRAM_CONFIG_MAPS)
         || !BeforeProgramConfigMaps.isNodeJarConfigMap(cluster, object);
   }
 
@@ -96,28 +64,19 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   @Override
   public boolean replaceProvisioner(HashedObjectSink objects) {
-    if (defaults.hasProvisionJob()) {
-      String program = objects.add(ProvisionerJob.renderProgramConfigMap(cluster));
-      String state = objects.add(ProvisionerJob.renderStateConfigMap(cluster));
-      objects.add(ProvisionerJob.renderJob(cluster, state, program));
+    if (cluster.has(Feature.PROVISIONER_DEPLOYMENT)) {
+      return false;
     }
-    return defaults.hasProvisionJob();
-  }
-
-  @Override
-  public boolean includesFormatScriptInChecksum() {
-    return !defaults.isAtLeast(Level.SAFER_STARTUP);
-  }
-
-  @Override
-  public boolean appendsPatchedVariables() {
-    return defaults.isAtLeast(Level.CERTIFICATE_RELOAD);
+    String program = objects.add(ProvisionerJob.renderProgramConfigMap(cluster));
+    String state = objects.add(ProvisionerJob.renderStateConfigMap(cluster));
+    objects.add(ProvisionerJob.renderJob(cluster, state, program));
+    return true;
   }
 
   @Override
   public boolean isPrunedLast(String kind) {
-    return defaults.admissionPolicy() == AdmissionPolicyVersion.FIRST
-        ? LegacyAdmissionPolicy.KINDS_PRUNED_LAST.contains(kind)
-        : LegacyOutputHooks.super.isPrunedLast(kind);
+    return cluster.has(Feature.POLICY_FINALIZER)
+        ? LegacyOutputHooks.super.isPrunedLast(kind)
+        : LegacyAdmissionPolicy.KINDS_PRUNED_LAST.contains(kind);
   }
 }

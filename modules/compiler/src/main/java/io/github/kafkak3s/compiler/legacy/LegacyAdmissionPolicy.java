@@ -1,9 +1,10 @@
 package io.github.kafkak3s.compiler.legacy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
+import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.List;
 import java.util.Set;
 
@@ -20,7 +21,7 @@ record LegacyAdmissionPolicy(Cluster cluster) implements Downgrade {
   @Override
   public void downgradeNonPoolObject(HasMetadata object) {
     boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND);
-    boolean isFirst = cluster.defaults().admissionPolicy() == AdmissionPolicyVersion.FIRST;
+    boolean isFirst = !cluster.has(Feature.POLICY_FINALIZER);
     if (isPolicy) {
       String template = Downgrade.readResource(
           isFirst ? "first-admission-policy.yaml" : "second-admission-policy.yaml");

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
     } else if (object instanceof Deployment deployment
         && name.equals(ProvisionRenderer.deploymentName(cluster))) {
       restoreInitContainerPod(deployment.getSpec().getTemplate().getSpec());
-      if (!cluster.isScaledUp() && !cluster.defaults().isAtLeast(Level.IN_SYNC_READINESS)) {
+      if (!cluster.isScaledUp() && !cluster.has(Feature.IN_SYNC_READINESS)) {
         deployment.getSpec().setProgressDeadlineSeconds(null);
       }
     }

@@ -1,25 +1,19 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
-import io.github.kafkak3s.core.yaml.YamlTrees;
+import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Describes a new or reverted version of the generated admission policy. */
 final class AdmissionPolicyChanges {
   private static final Pattern VERSIONED_FIELD = Pattern.compile(
       "spec\\.(validations|variables|matchConditions).*|metadata\\.(finalizers|annotations\\..*/(prune|sync-options))");
-
-  /** The protection that each version has added. */
-  private static final Map<AdmissionPolicyVersion, String> PROTECTIONS = new EnumMap<>(Map.of(
-      AdmissionPolicyVersion.SECOND, "survives kubectl delete -k",
-      AdmissionPolicyVersion.CURRENT, "rejects removing a broker before its drain is deployed"));
 
   private AdmissionPolicyChanges() {}
 
@@ -29,25 +23,14 @@ final class AdmissionPolicyChanges {
 
   /** Returns the gained or lost protections, if the object is a policy whose version changes. */
   static Optional<Detail> describeVersion(K8sObject was, K8sObject now) {
-    if (!now.hasKind(AdmissionPolicyRenderer.POLICY_KIND)
-        || !now.name().startsWith("kafka-k3s.")
-        || versionOf(was) == versionOf(now)) {
+    if (!now.hasKind(AdmissionPolicyRenderer.POLICY_KIND) || !now.name().startsWith("kafka-k3s.")) {
       return Optional.empty();
     }
-    List<String> effects = new ArrayList<>();
-    PROTECTIONS.forEach((since, text) -> {
-      boolean hadIt = versionOf(was).compareTo(since) >= 0;
-      boolean hasIt = versionOf(now).compareTo(since) >= 0;
-      if (hadIt != hasIt) {
-        effects.add((hasIt ? "now " : "no longer ") + text);
-      }
-    });
-    return Optional.of(Detail.of("version", String.join(", and ", effects)));
-  }
-
-  private static AdmissionPolicyVersion versionOf(K8sObject policy) {
-    return AdmissionPolicyVersion.of(
-        policy.node().at("metadata", "finalizers") != null,
-        String.valueOf(YamlTrees.toSortedTree(policy.node())));
+    AdmissionPolicyVersion from = VersionReader.policyVersionOf(was);
+    AdmissionPolicyVersion to = VersionReader.policyVersionOf(now);
+    String effects = Feature.describedBetween(Part.ADMISSION_POLICY, from, to).stream()
+        .map(feature -> (feature.isIn(to) ? "now " : "no longer ") + feature.effect())
+        .collect(Collectors.joining(", and "));
+    return from == to ? Optional.empty() : Optional.of(Detail.of("version", effects));
   }
 }

@@ -1,11 +1,13 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Part;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
@@ -26,86 +28,6 @@ public final class ProgramChanges {
       BundledProgram.BACKUP, Subject.BACKUPS,
       BundledProgram.RESTARTER, Subject.RESTARTER));
 
-  /**
-   * A behavior that a version of a program has introduced.
-   *
-   * @param section the section that lists the loss of this behavior
-   */
-  private record Feature(
-      BundledProgram program, ProgramVersion since, Section section, String text) {}
-
-  private static final List<Feature> FEATURES = List.of(
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.FIRST_MOVER,
-          Section.CLUSTER,
-          "moves replicas when brokers change"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.FIRST_WATCHER,
-          Section.ACCESS,
-          "removes surplus permissions every minute"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.FIRST_WATCHER,
-          Section.DELETES_RECORDS,
-          "lowers retention only on request"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.CURRENT,
-          Section.ACCESS,
-          "keeps manual lockouts"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.CURRENT,
-          Section.DELETES_RECORDS,
-          "deletes an absent topic only once"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.CURRENT,
-          Section.DELETES_RECORDS,
-          "keeps all records while a cleanup.policy is on hold"),
-      new Feature(
-          BundledProgram.PROVISION,
-          ProgramVersion.CURRENT,
-          Section.CLUSTER,
-          "restarts if it hangs"),
-      new Feature(
-          BundledProgram.BACKUP,
-          ProgramVersion.ONE_PASS,
-          Section.BACKUPS,
-          "backs up all brokers at the same time"),
-      new Feature(
-          BundledProgram.BACKUP,
-          ProgramVersion.ONE_PASS,
-          Section.BACKUPS,
-          "verifies the backups every night"),
-      new Feature(
-          BundledProgram.BACKUP,
-          ProgramVersion.FIRST_WATCHER,
-          Section.BACKUPS,
-          "fails if the repository has vanished or a partition is offline"),
-      new Feature(
-          BundledProgram.BACKUP,
-          ProgramVersion.FIRST_WATCHER,
-          Section.DELETES_RECORDS,
-          "keeps the last backup of a lost topic or cluster"),
-      new Feature(
-          BundledProgram.BACKUP,
-          ProgramVersion.CURRENT,
-          Section.BACKUPS,
-          "protects restored records when their cleanup.policy has changed"),
-      new Feature(
-          BundledProgram.RESTARTER,
-          ProgramVersion.FIRST_WATCHER,
-          Section.CLUSTER,
-          "deletes backup Jobs that cannot start"),
-      new Feature(
-          BundledProgram.RESTARTER,
-          ProgramVersion.CURRENT,
-          Section.CLUSTER,
-          "waits for a backup Job that is only briefly unready"));
-
   private final IndexedBundle before;
   private final IndexedBundle after;
 
@@ -114,16 +36,19 @@ public final class ProgramChanges {
     this.after = after;
   }
 
-  /** Returns the former version of each program that the changes upgrade to the current version. */
+  /** Returns the former version of each program that the changes upgrade. */
   public static Map<BundledProgram, ProgramVersion> upgradesIn(List<Change> changes) {
     Map<BundledProgram, ProgramVersion> upgrades = new EnumMap<>(BundledProgram.class);
     SUBJECTS.forEach((program, subject) -> changes.stream()
         .filter(change -> change.subject() == subject)
         .flatMap(change -> change.details().stream())
         .filter(detail -> detail.property().equals(VERSION))
-        .filter(detail -> detail.after().equals(Optional.of(ProgramVersion.CURRENT.number())))
-        .flatMap(detail -> detail.before().stream())
-        .forEach(number -> upgrades.put(program, ProgramVersion.ofNumber(number))));
+        .forEach(detail -> {
+          ProgramVersion from = ProgramVersion.ofNumber(detail.before().orElseThrow());
+          if (from.isBefore(ProgramVersion.ofNumber(detail.after().orElseThrow()))) {
+            upgrades.put(program, from);
+          }
+        }));
     return upgrades;
   }
 
@@ -145,7 +70,7 @@ public final class ProgramChanges {
   }
 
   private Change upgrade(ProgramReplacement replacement) {
-    List<String> gained = featuresOf(replacement).map(Feature::text).toList();
+    List<String> gained = featuresOf(replacement).map(Feature::effect).toList();
     Section section =
         replacement.program() == BundledProgram.BACKUP ? Section.BACKUPS : Section.CLUSTER;
     return change(
@@ -157,9 +82,9 @@ public final class ProgramChanges {
   private List<Change> revert(ProgramReplacement replacement) {
     Map<Section, List<String>> lost = featuresOf(replacement)
         .collect(Collectors.groupingBy(
-            Feature::section,
+            ProgramChanges::sectionOfLoss,
             TreeMap::new,
-            Collectors.mapping(Feature::text, Collectors.toList())));
+            Collectors.mapping(Feature::effect, Collectors.toList())));
     List<Change> changes = new ArrayList<>();
     lost.forEach((section, texts) -> changes.add(change(
         section,
@@ -171,28 +96,36 @@ public final class ProgramChanges {
   }
 
   private Stream<Feature> featuresOf(ProgramReplacement replacement) {
-    return FEATURES.stream()
-        .filter(feature -> feature.program() == replacement.program()
-            && replacement.crosses(feature.since())
-            && isUsed(feature));
+    return Feature.describedBetween(
+            replacement.program().part(), replacement.from(), replacement.to())
+        .stream()
+        .filter(this::isUsed);
+  }
+
+  private static Section sectionOfLoss(Feature feature) {
+    return switch (feature.concern()) {
+      case ACCESS -> Section.ACCESS;
+      case RECORDS -> Section.DELETES_RECORDS;
+      case OTHER -> feature.part() == Part.BACKUP ? Section.BACKUPS : Section.CLUSTER;
+    };
   }
 
   private boolean isUsed(Feature feature) {
-    if (feature.program() != BundledProgram.PROVISION) {
+    if (feature.part() != Part.PROVISIONER) {
       return ProgramReplacement.firstJarOf(BundledProgram.BACKUP, after).isPresent();
     }
-    return switch (feature.section()) {
+    return switch (feature.concern()) {
       case ACCESS -> !after.desiredState().lines(StateLine.Kind.USER).isEmpty();
-      case DELETES_RECORDS -> !after.desiredState().lines(StateLine.Kind.TOPIC).isEmpty();
-      default -> true;
+      case RECORDS -> !after.desiredState().lines(StateLine.Kind.TOPIC).isEmpty();
+      case OTHER -> true;
     };
   }
 
   private static Change change(Section section, ProgramReplacement replacement, String effect) {
     Detail detail = new Detail(
         VERSION,
-        Optional.of(replacement.from().number()),
-        Optional.of(replacement.to().number()),
+        Optional.of(Integer.toString(replacement.from().number())),
+        Optional.of(Integer.toString(replacement.to().number())),
         effect);
     return Change.unnamed(
         section, Action.CHANGE, SUBJECTS.get(replacement.program()), List.of(detail));

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
-import io.github.kafkak3s.compiler.legacy.ReleasedJars;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
+import io.github.kafkak3s.compiler.version.ReleasedJars;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * user's edit to the same objects.
  */
 record ProgramReplacement(BundledProgram program, ProgramVersion from, ProgramVersion to) {
-  /** The fields that differ between any released version and the current version. */
+  /** The fields that differ between any two versions. */
   private static final Pattern VERSIONED_FIELD = Pattern.compile(
       ".*\\.(volumes\\[program].*|containers\\[access]|containers\\[provision]\\.\\w+Probe.*)");
 
@@ -37,12 +37,18 @@ record ProgramReplacement(BundledProgram program, ProgramVersion from, ProgramVe
     if (was.equals(now)) {
       return Optional.empty();
     }
-    Optional<ProgramVersion> from = was.flatMap(jar -> ReleasedJars.versionOf(program, jar));
-    Optional<ProgramVersion> to = now.flatMap(jar -> ReleasedJars.versionOf(program, jar));
+    Optional<ProgramVersion> from = was.flatMap(jar -> versionOf(program, program.fileName(), jar));
+    Optional<ProgramVersion> to = now.flatMap(jar -> versionOf(program, program.fileName(), jar));
     if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
       return Optional.empty();
     }
     return Optional.of(new ProgramReplacement(program, from.get(), to.get()));
+  }
+
+  private static Optional<ProgramVersion> versionOf(
+      BundledProgram program, String fileName, String base64) {
+    return BundledProgram.Jar.decode(fileName, base64)
+        .flatMap(jar -> ReleasedJars.versionOf(program, jar));
   }
 
   /** Returns the first jar of a program in Base64, if the bundle has that program. */
@@ -69,14 +75,13 @@ record ProgramReplacement(BundledProgram program, ProgramVersion from, ProgramVe
                 Pattern.quote(cluster) + "-" + suffix + "(-program(\\.[0-9]+)?)?(-[0-9a-f]{10})?");
   }
 
-  /** Returns whether an object of the new bundle holds only a jar of the new version. */
+  /** Returns whether an object of the new bundle holds only an unmodified jar of the program. */
   boolean isNewJar(K8sObject object) {
     return object.node().entriesAt("binaryData").size() == 1
         && object.node().entriesAt("data").isEmpty()
-        && (to != ProgramVersion.CURRENT
-            || program.jars().stream()
-                .anyMatch(jar ->
-                    jar.base64().equals(object.node().textAt("binaryData", jar.fileName()))));
+        && object.node().entriesAt("binaryData").stream()
+            .allMatch(
+                jar -> versionOf(program, jar.name(), jar.value().textAt()).isPresent());
   }
 
   /** Returns whether the versions account for a changed field in an object of this program. */
@@ -110,7 +115,7 @@ record ProgramReplacement(BundledProgram program, ProgramVersion from, ProgramVe
   }
 
   /** Returns whether exactly one of the two versions is older than the given version. */
-  boolean crosses(ProgramVersion version) {
+  private boolean crosses(ProgramVersion version) {
     return from.isBefore(version) != to.isBefore(version);
   }
 }

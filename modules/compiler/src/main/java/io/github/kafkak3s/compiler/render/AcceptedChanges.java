@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The annotation that lists the accepted breaking changes by rule id, oldest first, such as
@@ -24,15 +22,7 @@ public final class AcceptedChanges {
    */
   public static final String DRAINED_REMOVAL = "KK9505-drained";
 
-  private static final String ANNOTATION_KEY = "kafka-k3s/accepted";
-  private static final String ENTRY_REGEX = "KK[0-9]{4}(?:-drained)?";
-
-  /**
-   * Matches the annotation line. A regular expression also works on files with merge conflict
-   * markers, which a YAML parser rejects.
-   */
-  private static final Pattern ANNOTATION_LINE = Pattern.compile(
-      "(?m)^ {4}%1$s: \"?(%2$s(?: %2$s)*)\"?$".formatted(ANNOTATION_KEY, ENTRY_REGEX));
+  public static final String ANNOTATION_KEY = "kafka-k3s/accepted";
 
   private AcceptedChanges() {}
 
@@ -54,19 +44,6 @@ public final class AcceptedChanges {
       }
       AdmissionPolicyRenderer.recordAcceptedChanges(tree, accepted);
     }
-  }
-
-  /**
-   * Returns the accepted rule ids in a manifest's text, or an empty string. If the annotation
-   * occurs more than once, the longest value is returned.
-   */
-  public static String readFromManifest(String text) {
-    String longest = "";
-    Matcher line = ANNOTATION_LINE.matcher(text);
-    while (line.find()) {
-      longest = line.group(1).length() > longest.length() ? line.group(1) : longest;
-    }
-    return longest;
   }
 
   /** Returns the list of accepted rule ids from an object's annotations, or an empty string. */

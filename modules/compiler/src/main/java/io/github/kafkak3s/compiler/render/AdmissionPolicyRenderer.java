@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;

@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.github.kafkak3s.compiler.cluster.Backup;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.yaml.Json;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
       // Suspend pruning during a restore, so that the backups that it needs do not expire.
       add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), name));
-      if (!cluster.defaults().keepsFirstBackupJar()) {
+      if (cluster.has(Feature.BACKUP_VERIFICATION)) {
         add.accept(renderNightlyCronJob("verify", "37 5", false, name));
         if (!isClusterStopped()) {
           var unused = addWithHashedName.apply(renderCheckJob(name));
@@ -90,7 +90,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       HasMetadata cronJob,
       Consumer<HasMetadata> add,
       Function<HasMetadata, String> addWithHashedName) {
-    if (keepsEarlyJobs()
+    if (!cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)
         || cluster.restarterDeletesStuckJobs()
         || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
       add.accept(cronJob);
@@ -183,7 +183,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .buildColocatedWithBroker(cluster.brokers().get(0));
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, retries);
-    if (!keepsEarlyJobs()) {
+    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
       job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     }
     return job;
@@ -201,7 +201,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   private HasMetadata renderJob(ObjectMeta metadata, Map<String, Object> job) {
-    if (!keepsEarlyJobs()) {
+    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
       // An overlay can change the immutable template without changing the hash in the Job's name.
       metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
       metadata.getLabels().putAll(jobLabels());
@@ -220,7 +220,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private HasMetadata renderCronJob(
       String name, String schedule, boolean isSuspended, Map<String, Object> job) {
     Map<String, Object> template = Json.object("spec", job);
-    if (!keepsEarlyJobs()) {
+    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
       template.put("metadata", Map.of("labels", jobLabels()));
     }
     Map<String, Object> spec = Json.object(
@@ -260,13 +260,6 @@ record BackupRenderer(Cluster cluster, Backup backup) {
 
   private Map<String, String> jobLabels() {
     return Labels.helperPodLabels(cluster, Labels.BACKUP_LABEL);
-  }
-
-  private boolean keepsEarlyJobs() {
-    return cluster
-        .defaults()
-        .versionOf(BundledProgram.BACKUP)
-        .isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   private boolean isClusterStopped() {

@@ -2,9 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Backup;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.spec.BackupRepository;
@@ -14,6 +12,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.spec.RestoreSpec;
 import io.github.kafkak3s.compiler.spec.RestoreWaiver;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +32,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
   ConfigMap renderBackupConfigMap() {
     BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
-    if (keepsEarlySettings()) {
+    if (!cluster.has(Feature.LAST_BACKUP_KEPT)) {
       settings.put("firstBroker", cluster.brokers().get(0).podName());
     } else {
       backup.siblingTags().forEach(tag -> settings.put("sibling/" + tag, "true"));
@@ -92,7 +91,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
           .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
       topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
     }
-    if (!keepsEarlySettings()) {
+    if (cluster.has(Feature.LAST_BACKUP_KEPT)) {
       settings.put(
           "defaultReplicas",
           cluster
@@ -116,7 +115,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     settings.put("repository", BackupPod.resticRepository(backup.repository()));
     settings.put("cluster", clusterTag);
     settings.put("brokers", Integer.toString(cluster.brokers().size()));
-    if (keepsEarlySettings()) {
+    if (!cluster.has(Feature.LAST_BACKUP_KEPT)) {
       return settings;
     }
     if (!clusterTag.equals(backup.clusterTag())) {
@@ -128,13 +127,6 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
       settings.put("share", "pvc:" + pvc.claimName() + pvc.path());
     }
     return settings;
-  }
-
-  private boolean keepsEarlySettings() {
-    return cluster
-        .defaults()
-        .versionOf(BundledProgram.BACKUP)
-        .isBefore(ProgramVersion.FIRST_WATCHER);
   }
 
   private ConfigMap renderConfigMap(String name, Map<String, String> settings) {

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;

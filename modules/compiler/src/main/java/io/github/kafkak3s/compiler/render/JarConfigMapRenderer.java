@@ -2,10 +2,10 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.ReleasedProgram;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,18 +30,9 @@ public final class JarConfigMapRenderer {
     return cluster.name() + "-" + program.packageName() + "-program";
   }
 
-  /**
-   * Returns the jars that a cluster runs. These are the jars of an earlier plugin release if the
-   * committed bundle still uses them, and the current jars otherwise.
-   */
-  private static List<BundledProgram.Jar> selectJars(Cluster cluster, BundledProgram program) {
-    ReleasedProgram kept = cluster.defaults().releasedJars().get(program);
-    return kept == null ? program.jars() : kept.jars();
-  }
-
   /** Returns the first jar of a program, in the version that a cluster runs. */
   public static BundledProgram.Jar selectJar(Cluster cluster, BundledProgram program) {
-    return selectJars(cluster, program).get(0);
+    return cluster.versions().jars(program).get(0);
   }
 
   /** Returns the ConfigMap of the first jar of a program. */
@@ -58,7 +49,7 @@ public final class JarConfigMapRenderer {
 
   /** Returns the ConfigMaps of all jars of a program except the first. */
   static List<ConfigMap> renderAdditional(Cluster cluster, BundledProgram program) {
-    List<BundledProgram.Jar> jars = selectJars(cluster, program);
+    List<BundledProgram.Jar> jars = cluster.versions().jars(program);
     List<ConfigMap> maps = new ArrayList<>();
     for (int number = 2; number <= jars.size(); number++) {
       BundledProgram.Jar jar = jars.get(number - 1);
@@ -73,7 +64,7 @@ public final class JarConfigMapRenderer {
 
   /** Returns the class path of a program, which omits the jars that a manifest names. */
   static String classPath(Cluster cluster, BundledProgram program) {
-    return selectJars(cluster, program).stream()
+    return cluster.versions().jars(program).stream()
         .filter(jar -> jar.fileName().equals(program.fileName()) || isPlacementJar(jar))
         .map(jar -> MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + jar.fileName())
         .collect(Collectors.joining(":"));

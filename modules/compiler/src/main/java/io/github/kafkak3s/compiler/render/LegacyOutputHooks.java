@@ -37,22 +37,6 @@ public interface LegacyOutputHooks {
     return false;
   }
 
-  /**
-   * Returns whether the config checksum includes the format script, so that a change to the script
-   * restarts the pods.
-   */
-  default boolean includesFormatScriptInChecksum() {
-    return false;
-  }
-
-  /**
-   * Returns whether a user's patch of a variable such as {@code KAFKA_OPTS} extends the generated
-   * value.
-   */
-  default boolean appendsPatchedVariables() {
-    return true;
-  }
-
   /** Returns whether Argo CD must prune an object of the given kind last. */
   default boolean isPrunedLast(String kind) {
     return AdmissionPolicyRenderer.KINDS_PRUNED_LAST.contains(kind);

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,12 +19,12 @@ public record MembershipAnnotations(Map<String, String> annotations) {
   static final String PODS = "kafka-k3s/pods";
   private static final String BROKERS = "kafka-k3s/brokers";
   private static final String CONTROLLERS = "kafka-k3s/controllers";
-  private static final String DRAINING = "kafka-k3s/draining";
+  public static final String DRAINING = "kafka-k3s/draining";
 
   /** Adds the annotations that the cluster's version of the policy reads. */
   static void addTo(Map<String, Object> object, Cluster cluster) {
     add(object, PODS, podNames(cluster.nodes()));
-    if (cluster.defaults().admissionPolicy() != AdmissionPolicyVersion.CURRENT) {
+    if (!cluster.has(Feature.POLICY_REQUIRES_DRAIN)) {
       return;
     }
     add(object, BROKERS, podNames(cluster.brokers()));

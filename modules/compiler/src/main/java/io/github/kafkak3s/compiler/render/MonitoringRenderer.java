@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,13 +38,13 @@ public final class MonitoringRenderer {
   }
 
   private static String provisionerAlerts(Cluster cluster) {
-    if (!cluster.needsProvisioner() || !cluster.hasCurrentProvisioner()) {
+    if (!cluster.needsProvisioner() || !cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
       return "";
     }
     String alerts = readTemplate(
-        cluster.defaults().keepsReleasedJar(BundledProgram.PROVISION)
-            ? "released-provisioner-alerts.yaml"
-            : "provisioner-alerts.yaml");
+        cluster.has(Feature.PROVISIONER_LIVENESS)
+            ? "provisioner-alerts.yaml"
+            : "released-provisioner-alerts.yaml");
     if (ProvisionerHealth.hasAccessAlert(cluster)) {
       alerts += readTemplate("access-alert.yaml");
     }

@@ -1,12 +1,11 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class NameSections {
   private final Map<String, String> sectionsByName = new HashMap<>();
 
   NameSections(Cluster cluster) {
-    if (!areUsedBy(cluster)) {
+    if (!cluster.has(Feature.NAME_SECTIONS)) {
       return;
     }
     List<String> teamPrefixes = cluster.file().teamFiles().stream()
@@ -57,17 +56,6 @@ public final class NameSections {
       sectionsByName.replaceAll(
           (name, prefix) -> "group-" + Math.floorMod(prefix.hashCode(), MAX_SECTIONS));
     }
-  }
-
-  /** Returns false if the bundle keeps a released provisioner, whose files have no sections. */
-  static boolean areUsedBy(Cluster cluster) {
-    return cluster.hasCurrentProvisioner()
-        && !cluster.defaults().keepsReleasedJar(BundledProgram.PROVISION);
-  }
-
-  /** Returns whether the text of a ConfigMap has a state file with sections. */
-  public static boolean occurInStateOf(String configMap) {
-    return configMap.contains(StateFile.KEY) && configMap.contains("\n    " + BEGIN);
   }
 
   /** Returns the first word of a name, or its team's prefix if that is longer. */
@@ -105,7 +93,8 @@ public final class NameSections {
     return result.toString();
   }
 
-  static boolean isMarker(String line) {
+  /** Returns whether a line begins or ends a section. */
+  public static boolean isMarker(String line) {
     return line.startsWith(BEGIN) || line.startsWith(END);
   }
 

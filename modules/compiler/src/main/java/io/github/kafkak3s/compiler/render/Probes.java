@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.TCPSocketAction;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
@@ -89,7 +90,7 @@ public final class Probes {
    * brokers to replicate from run it.
    */
   public static boolean runsReadinessAgent(Cluster cluster, Pool pool) {
-    return cluster.defaults().runsReadinessAgentInEveryPod()
+    return cluster.has(Feature.READINESS_AGENT_IN_EVERY_POD)
         || pool.has(Role.BROKER) && cluster.brokers().size() > 1;
   }
 

@@ -13,6 +13,7 @@ import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
@@ -54,11 +55,11 @@ public final class ProvisionState {
     }
     cluster.backup().ifPresent(backup -> {
       text.append("backup enabled\n");
-      if (backup.isScheduled() && !cluster.defaults().keepsFirstBackupJar()) {
+      if (backup.isScheduled() && cluster.has(Feature.BACKUP_VERIFICATION)) {
         text.append("history guarded\n");
       }
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
-      if (cluster.hasCurrentProvisioner()) {
+      if (cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
         backup
             .restore()
             .ifPresent(restore -> restore
@@ -73,8 +74,8 @@ public final class ProvisionState {
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       if (topic.isAbsent()
-          && NameSections.areUsedBy(cluster)
-          && cluster.defaults().quorum().topics().isDeletionGuarded(topic)) {
+          && cluster.has(Feature.GUARDED_DELETIONS)
+          && cluster.previous().topics().isDeletionGuarded(topic)) {
         text.append(' ').append(StateLine.GUARDED);
       }
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
@@ -84,7 +85,7 @@ public final class ProvisionState {
     cluster
         .security()
         .filter(security -> !security.users().isEmpty()
-            || (security.usesAuthorizer() && cluster.hasCurrentProvisioner()))
+            || (security.usesAuthorizer() && cluster.has(Feature.CONTINUOUS_PROVISIONER)))
         .ifPresent(security -> {
           text.append("login ").append(authenticationMethod(security)).append('\n');
           security.users().forEach(user -> appendUser(user, text));

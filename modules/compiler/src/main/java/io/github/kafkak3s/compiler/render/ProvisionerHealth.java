@@ -3,11 +3,11 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +24,7 @@ final class ProvisionerHealth {
 
   /** Makes a hung provisioner unready after five minutes, and restarts it ten minutes later. */
   static void addProbes(Cluster cluster, Container provisioner) {
-    if (cluster.defaults().keepsReleasedJar(BundledProgram.PROVISION)) {
+    if (!cluster.has(Feature.PROVISIONER_LIVENESS)) {
       provisioner.setReadinessProbe(
           Probes.applyTimings(shellProbe("test -f " + REPORT_DIRECTORY + "/ready"), 5, 10, 2));
       return;
@@ -35,7 +35,7 @@ final class ProvisionerHealth {
 
   /** Returns whether the cluster has the alert about access that is not revoked. */
   static boolean hasAccessAlert(Cluster cluster) {
-    return !cluster.defaults().keepsReleasedJar(BundledProgram.PROVISION)
+    return cluster.has(Feature.ACCESS_ALERT)
         && cluster.security().filter(Security::usesAuthorizer).isPresent()
         && cluster
             .metrics()

@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak3s.compiler.cluster.Backup;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
@@ -13,6 +12,8 @@ import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.render.ObjectOrigin.Component;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -65,7 +66,7 @@ public final class Renderer {
       Findings findings) {
     Renderer renderer = new Renderer(
         cluster,
-        new PatchApplier(patches, compatibility.appendsPatchedVariables(), findings),
+        new PatchApplier(patches, cluster.has(Feature.APPENDED_PATCH_VARIABLES), findings),
         compatibility);
     renderer.renderAll();
     renderer.patches.reportMissingTargets();
@@ -229,7 +230,7 @@ public final class Renderer {
     Map<String, Object> patched = patches.applyTo(map);
     addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), patched);
     return ConfigChecksum.compute(
-        cluster, pool, map, patched, compatibility.includesFormatScriptInChecksum());
+        cluster, pool, map, patched, !cluster.has(Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM));
   }
 
   /** Adds an object to the bundle, in a file that is named after the object. */
@@ -260,7 +261,7 @@ public final class Renderer {
       ObjectOrigin origin, String owner, String patchTarget, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
     FluxSubstitutionOptOut.disableSubstitutionIfNeeded(tree);
-    DefaultsAnnotation.annotateIfStatefulSet(cluster.defaults(), tree);
+    VersionAnnotations.addTo(tree, cluster.versions());
     if (cluster.spec().value(KafkaSpec.STOPPED)) {
       StoppedClusterScaler.scaleToZero(tree);
     }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,7 +13,7 @@ final class RetentionState {
   private RetentionState() {}
 
   static void appendState(Cluster cluster, StringBuilder text) {
-    if (!cluster.hasCurrentProvisioner() || cluster.topics().isEmpty()) {
+    if (!cluster.has(Feature.RETENTION_REQUESTS) || cluster.topics().isEmpty()) {
       return;
     }
     TopicRetention defaults = TopicRetention.strictestOf(cluster.brokers().stream()
@@ -29,10 +30,10 @@ final class RetentionState {
       }
     });
     text.append('\n');
-    TopicHistory history = cluster.defaults().quorum().topics();
+    TopicHistory history = cluster.previous().topics();
     for (Topic topic : cluster.topics()) {
       history
-          .requestsFor(topic, defaults)
+          .requestsFor(topic, defaults, cluster.confirmedDeletions())
           .forEach(request -> text.append(request.toLine(topic.name())).append('\n'));
     }
   }

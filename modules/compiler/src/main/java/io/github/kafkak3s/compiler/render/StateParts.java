@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ final class StateParts {
       return List.of(state);
     }
     List<String> parts =
-        NameSections.areUsedBy(cluster) ? splitByHash(state) : splitByLength(state);
-    if (!cluster.hasCurrentProvisioner()) {
+        cluster.has(Feature.NAME_SECTIONS) ? splitByHash(state) : splitByLength(state);
+    if (!cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
       return parts;
     }
     String checksums = NameSections.checksumsOf(List.of(state))

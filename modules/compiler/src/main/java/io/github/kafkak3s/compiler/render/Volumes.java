@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
@@ -20,6 +19,8 @@ import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.yaml.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,7 +195,7 @@ public final class Volumes {
       Map<String, Object> item = Map.of("key", "password", "path", user.name());
       Map<String, Object> secret =
           Json.object("name", User.secretName(cluster.name(), user.name()), "items", List.of(item));
-      if (cluster.hasCurrentProvisioner()) {
+      if (cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
         // A missing Secret must delay only its own user, not the start of the pod.
         secret.put("optional", true);
       }

@@ -27,6 +27,11 @@ public record SourceFiles(Path base, Path kafkaYaml, Map<Path, String> unsavedTe
     this(base, kafkaYaml, Map.of());
   }
 
+  /** Creates an instance that reads the given text in place of kafka.yaml. */
+  public SourceFiles(Path base, Path kafkaYaml, String text) {
+    this(base, kafkaYaml, Map.of(kafkaYaml, text));
+  }
+
   /** Returns the name of a file in source locations. */
   public String nameOf(Path file) {
     // Keep the absolute path of a file on another Windows drive, which has no relative path.

@@ -32,7 +32,7 @@ public record DeclaredTopic(
     Map<String, DeclaredTopic> topics = new HashMap<>();
     for (StateLine line : bundle.desiredState().lines(StateLine.Kind.TOPIC)) {
       if (!line.isAbsent()) {
-        Map<String, String> config = configOf(line);
+        Map<String, String> config = line.topicConfig();
         topics.put(
             line.name(),
             new DeclaredTopic(
@@ -46,14 +46,6 @@ public record DeclaredTopic(
       }
     }
     return topics;
-  }
-
-  /** Returns the config overrides in a topic's line, sorted by name. */
-  public static Map<String, String> configOf(StateLine line) {
-    Map<String, String> config = line.settings();
-    config.remove(StateLine.PARTITIONS);
-    config.remove(StateLine.REPLICAS);
-    return config;
   }
 
   private static int defaultCount(IndexedBundle bundle, String property) {

@@ -1,24 +1,19 @@
 package io.github.kafkak3s.compiler.transition;
 
+import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.previous.PreviousBundle;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.MembershipAnnotations;
-import io.github.kafkak3s.core.diagnostics.Finding;
-import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
-import io.github.kafkak3s.core.yaml.YamlNode;
-import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.ToolCommands;
-import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -33,7 +28,6 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,30 +70,11 @@ public final class IndexedBundle {
     }
   }
 
-  /** Parses the files of a bundle and reports any that are invalid. */
-  static IndexedBundle of(
-      Map<String, String> files, String directory, OptionCatalogues catalogues, Findings findings) {
-    Map<String, String> texts = new TreeMap<>();
-    Map<String, List<YamlNode>> documents = new TreeMap<>();
-    Findings faults = new Findings();
-    files.forEach((name, text) -> {
-      // Skip kustomization.yaml, because it only lists the other files and is always regenerated.
-      if (!name.equals(Bundle.KUSTOMIZATION)) {
-        String file = directory + "/" + name;
-        texts.put(file, text);
-        documents.put(file, YamlReader.readAll(file, text, YamlLimits.MANIFESTS, faults));
-      }
-    });
-    for (Finding fault : faults.sorted()) {
-      findings.add(
-          fault.rule(),
-          fault.location(),
-          fault.message(),
-          "restore this file from Git, because generate compares the new manifests with it. If the"
-              + " cluster was never deployed, you can delete the file instead");
-    }
-    return new IndexedBundle(ManifestModel.of(
-        ManifestSet.of(directory, texts, documents), LintContext.NONE, catalogues));
+  /** Parses a bundle, once for each side of a merge conflict. */
+  static List<IndexedBundle> ofEachSide(BundleFiles files, OptionCatalogues catalogues) {
+    return files.manifestsBySide().stream()
+        .map(side -> new IndexedBundle(ManifestModel.of(side, LintContext.NONE, catalogues)))
+        .toList();
   }
 
   private static List<LocatedString> readConfigMapLines(K8sObject map, String key) {
@@ -343,10 +318,7 @@ public final class IndexedBundle {
 
   /** Returns the space-separated rule ids in the {@link AcceptedChanges} annotation. */
   String acceptedRuleIds() {
-    return statefulSets.values().stream()
-        .map(set -> AcceptedChanges.readFromAnnotations(set.annotations()))
-        .max(Comparator.comparing(String::length))
-        .orElse("");
+    return PreviousBundle.readAcceptedRuleIds(statefulSets.values());
   }
 
   /**

@@ -8,6 +8,8 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CH
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.TOPIC_DROPPED;
 
 import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Memoized;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
@@ -45,7 +47,7 @@ record TopicTransitions(
 
   private List<StateFile> readParentStates() {
     return committed.parents().stream()
-        .map(parent -> StateFile.scan(parent.bundles().readConfigMaps(directory)))
+        .map(parent -> parent.read(directory, BundleFiles::desiredState))
         .toList();
   }
 

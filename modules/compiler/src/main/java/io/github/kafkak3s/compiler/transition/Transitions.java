@@ -7,12 +7,15 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REFORMAT_LEFT_
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
 
+import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.UnusableBundleException;
+import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
-import io.github.kafkak3s.compiler.render.DefaultsAnnotation;
 import io.github.kafkak3s.compiler.transition.IndexedBundle.LocatedString;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.core.yaml.MergeConflicts;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -48,7 +51,6 @@ public final class Transitions {
   private final CommittedBundles committed;
   private final BreakingChanges breaking;
   private final OptionCatalogues catalogues;
-  private final Findings findings;
   private final String directory;
   private final ComparisonListener listener;
   private final RemovedObjects removed = new RemovedObjects();
@@ -70,7 +72,6 @@ public final class Transitions {
     this.breaking =
         new BreakingChanges(isEnvironment ? bundle.directory() : "", accepted, findings);
     this.catalogues = catalogues;
-    this.findings = findings;
     this.directory = bundle.directory();
     this.listener = listener;
   }
@@ -90,6 +91,20 @@ public final class Transitions {
 
   /** Reports unsafe changes, and passes the compared bundles to a listener. */
   public static BundleChanges compareBundles(
+      CommittedBundles committed,
+      List<Bundle> bundles,
+      Set<String> accepted,
+      Findings findings,
+      ComparisonListener listener) {
+    try {
+      return compareReadableBundles(committed, bundles, accepted, findings, listener);
+    } catch (UnusableBundleException e) {
+      findings.add(e.finding());
+      return new BundleChanges(Set.of(), Map.of(), Map.of(), Map.of(), Map.of());
+    }
+  }
+
+  private static BundleChanges compareReadableBundles(
       CommittedBundles committed,
       List<Bundle> bundles,
       Set<String> accepted,
@@ -124,7 +139,7 @@ public final class Transitions {
     }
     for (String directory : obsolete) {
       if (!committed.hasFile(directory, Bundle.KUSTOMIZATION)
-          && committed.readGeneratedFile(directory, Bundle.KUSTOMIZATION).isPresent()) {
+          && committed.read(directory).texts().containsKey(Bundle.KUSTOMIZATION)) {
         listener.clusterRemoved(directory);
       }
     }
@@ -133,15 +148,15 @@ public final class Transitions {
 
   /** Compares one bundle, and returns whether its cluster was already committed. */
   private boolean compareWithCommitted(Bundle bundle, Set<String> currentDirectories) {
-    String name = committed.displayNameOf(bundle.directory());
-    Map<String, String> files = committed.readGeneratedFiles(bundle.directory(), findings);
+    BundleFiles previous = committed.read(directory);
+    Map<String, String> files = previous.texts();
     if (files.isEmpty()) {
       List<String> former = committed.obsoleteDirectories(currentDirectories);
       if (former.isEmpty() && !mayHaveSecretsOrTopics(bundle)) {
         listener.clusterAdded(directory, emptyBundle(), emptyBundle());
         return false;
       }
-      IndexedBundle after = IndexedBundle.of(bundle.files(), name, catalogues, findings);
+      IndexedBundle after = indexCompiled(bundle.files());
       boolean isOnlyOne = currentDirectories.size() == 1
           && after.namespacedClusterName().endsWith("/" + bundle.directory());
       boolean hasMoved = compareWithFormerDirectories(former, after, isOnlyOne);
@@ -152,15 +167,17 @@ public final class Transitions {
       return hasMoved;
     }
     boolean isSame = true;
-    if (!files.equals(bundle.files())) {
-      IndexedBundle after = IndexedBundle.of(bundle.files(), name, catalogues, findings);
-      for (Map<String, String> side : splitMergeConflictSides(files)) {
-        isSame &= compareClusterVersions(IndexedBundle.of(side, name, catalogues, findings), after);
+    if (!previous.hasSameObjects(BundleFiles.of(bundle))) {
+      IndexedBundle after = indexCompiled(bundle.files());
+      for (IndexedBundle side : IndexedBundle.ofEachSide(previous, catalogues)) {
+        isSame &= compareClusterVersions(side, after);
       }
       if (!isSame) {
         listener.clusterRemoved(directory);
         listener.clusterAdded(directory, emptyBundle(), after);
       }
+    }
+    if (!files.equals(bundle.files())) {
       listener.filesChanged(directory, files, bundle.files());
     }
     return isSame;
@@ -173,7 +190,12 @@ public final class Transitions {
   }
 
   private IndexedBundle emptyBundle() {
-    return IndexedBundle.of(Map.of(), directory, catalogues, findings);
+    return indexCompiled(Map.of());
+  }
+
+  private IndexedBundle indexCompiled(Map<String, String> texts) {
+    BundleFiles files = new BundleFiles(committed.displayNameOf(directory), texts);
+    return IndexedBundle.ofEachSide(files, catalogues).get(0);
   }
 
   /**
@@ -212,21 +234,6 @@ public final class Transitions {
   }
 
   /**
-   * Returns both versions of the committed files if they contain merge conflicts, because the
-   * cluster may be running either version.
-   */
-  private static List<Map<String, String>> splitMergeConflictSides(Map<String, String> committed) {
-    Map<String, String> ours = new TreeMap<>();
-    Map<String, String> theirs = new TreeMap<>();
-    committed.forEach((file, text) -> {
-      List<String> sides = MergeConflicts.splitIntoSides(text);
-      ours.put(file, sides.get(0));
-      theirs.put(file, sides.get(sides.size() - 1));
-    });
-    return ours.equals(theirs) ? List.of(ours) : List.of(ours, theirs);
-  }
-
-  /**
    * Compares the new bundle with a committed bundle in another directory. A cluster's directory
    * changes when the cluster becomes an environment or its environment is renamed.
    *
@@ -237,10 +244,10 @@ public final class Transitions {
       List<String> directories, IndexedBundle after, boolean isOnlyOne) {
     Optional<IndexedBundle> other = Optional.empty();
     for (String directory : directories) {
-      Map<String, String> files = committed.readGeneratedFiles(directory, findings);
-      if (!files.isEmpty()) {
-        IndexedBundle before =
-            IndexedBundle.of(files, committed.displayNameOf(directory), catalogues, findings);
+      BundleFiles files = committed.read(directory);
+      if (!files.texts().isEmpty()) {
+        List<IndexedBundle> sides = IndexedBundle.ofEachSide(files, catalogues);
+        IndexedBundle before = sides.get(0);
         if (before.namespacedClusterName().equals(after.namespacedClusterName())) {
           breaking.addStep(
               BROKER_REMOVED,
@@ -249,7 +256,7 @@ public final class Transitions {
               EXPLAIN_ENVIRONMENTS_COMMAND);
           formerDirectory = Optional.of(directory);
           listener.clusterMoved(this.directory, directory);
-          return compareClusterVersions(before, after);
+          return sides.stream().allMatch(side -> compareClusterVersions(side, after));
         }
         other = Optional.of(before);
       }
@@ -346,7 +353,7 @@ public final class Transitions {
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.hasKind("Job"))
         && after.statefulSets().values().stream()
-            .anyMatch(set -> DefaultsAnnotation.levelOf(set.annotations()).hasProvisionJob());
+            .anyMatch(set -> !Feature.NO_PROVISIONING_JOB.isIn(VersionReader.levelOf(set)));
     if (isChanged && mayHaveJob) {
       String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(

@@ -1,73 +1,79 @@
 package io.github.kafkak3s.compiler.upgrade;
 
-import io.github.kafkak3s.compiler.cluster.AdmissionPolicyVersion;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
-import java.util.ArrayList;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Part;
+import io.github.kafkak3s.compiler.version.Upgrades;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The parts of a cluster's bundle that an earlier release of the plugin generated. */
 public record OutdatedParts(Cluster cluster) {
+  private static final Map<Part, String> UPGRADED_WITHOUT_RESTART = new EnumMap<>(Map.of(
+      Part.PROVISIONER, "provisioner",
+      Part.BACKUP, "backup program",
+      Part.RESTARTER, "restarter",
+      Part.ADMISSION_POLICY, "admission policy"));
+
   /** Returns the names of the outdated parts that can be upgraded without restarting Kafka. */
   public List<String> withoutRestart() {
-    List<String> parts = new ArrayList<>();
-    if (hasProvisionerBefore(ProgramVersion.CURRENT)) {
-      parts.add("provisioner");
-    }
-    if (hasBackupBefore(ProgramVersion.CURRENT)) {
-      parts.add("backup program");
-    }
-    if ((cluster.hasRestarter() || cluster.restarterDeletesStuckJobs())
-        && cluster.defaults().keepsReleasedJar(BundledProgram.RESTARTER)) {
-      parts.add("restarter");
-    }
-    if (hasPolicyBefore(AdmissionPolicyVersion.CURRENT)) {
-      parts.add("admission policy");
-    }
-    return parts;
+    return UPGRADED_WITHOUT_RESTART.keySet().stream()
+        .filter(part -> uses(part) && Upgrades.isOutdated(cluster.versions(), part))
+        .map(UPGRADED_WITHOUT_RESTART::get)
+        .toList();
   }
 
   public boolean hasOlderPodDefaults() {
-    return !cluster.defaults().isAtLeast(Defaults.Level.newest());
+    return Upgrades.isOutdated(cluster.versions(), Part.PODS);
   }
 
   /** Returns one sentence for each known bug that can affect this cluster's access or records. */
   public List<String> knownBugs() {
-    List<String> bugs = new ArrayList<>();
-    if (cluster.managesUsers() && hasProvisionerBefore(ProgramVersion.CURRENT)) {
-      bugs.add("The old provisioner can restore access that was revoked by hand.");
-    }
-    if (!cluster.topics().isEmpty() && hasProvisionerBefore(ProgramVersion.CURRENT)) {
-      bugs.add("The old provisioner can delete records that no plan has listed.");
-    }
-    if (hasBackupBefore(ProgramVersion.CURRENT)) {
-      bugs.add("Restored records can expire right after a restore.");
-    }
-    if (hasBackupBefore(ProgramVersion.FIRST_WATCHER)) {
-      bugs.add("Pruning can delete the only backup of a lost topic.");
-    }
-    if (hasPolicyBefore(AdmissionPolicyVersion.SECOND)) {
-      bugs.add("The old admission policy does not survive kubectl delete -k.");
-    }
-    if (hasPolicyBefore(AdmissionPolicyVersion.CURRENT)) {
-      bugs.add("The old admission policy allows removing a broker before its drain is deployed.");
-    }
-    return bugs;
+    return bugsOf(UPGRADED_WITHOUT_RESTART.keySet());
   }
 
-  private boolean hasProvisionerBefore(ProgramVersion version) {
-    return cluster.needsProvisioner() && cluster.defaults().provisioner().isBefore(version);
+  /** Returns the bugs and limitations of some parts that can affect this cluster. */
+  List<String> bugsOf(Set<Part> parts) {
+    return Stream.of(Feature.values())
+        .filter(feature -> parts.contains(feature.part()) && !cluster.has(feature))
+        .filter(feature -> uses(feature.part()) && needs(feature))
+        .flatMap(feature -> feature.fixedBug().stream())
+        .toList();
   }
 
-  private boolean hasBackupBefore(ProgramVersion version) {
-    return cluster.backup().isPresent()
-        && cluster.defaults().versionOf(BundledProgram.BACKUP).isBefore(version);
+  private boolean uses(Part part) {
+    return switch (part) {
+      case PODS, FIRST_DEPLOYMENT, NODE_JAR -> true;
+      case PROVISIONER -> cluster.needsProvisioner();
+      case BACKUP -> cluster.backup().isPresent();
+      case RESTARTER -> cluster.hasRestarter() || cluster.restarterDeletesStuckJobs();
+      case ADMISSION_POLICY -> cluster.hasAdmissionPolicy();
+    };
   }
 
-  private boolean hasPolicyBefore(AdmissionPolicyVersion version) {
-    return cluster.hasAdmissionPolicy()
-        && cluster.defaults().admissionPolicy().compareTo(version) < 0;
+  private boolean needs(Feature feature) {
+    if (feature.concern() == Feature.Concern.ACCESS) {
+      return cluster.managesUsers();
+    }
+    if (feature.concern() == Feature.Concern.RECORDS && feature.part() == Part.PROVISIONER) {
+      return !cluster.topics().isEmpty();
+    }
+    int nodes = cluster.nodes().size();
+    return switch (feature) {
+      case IN_SYNC_READINESS, LIVE_READINESS -> nodes > 1;
+      case READINESS_AGENT -> cluster.has(Feature.IN_SYNC_READINESS);
+      case READINESS_AGENT_IN_EVERY_POD -> cluster.brokers().size() < nodes;
+      case PAUSE_BETWEEN_RESTARTS ->
+        cluster.has(Feature.IN_SYNC_READINESS)
+            && nodes > 1
+            && !cluster.hasRestarter()
+            && !cluster.isScaledUp();
+      case CERTIFICATE_RELOAD -> cluster.security().isPresent();
+      case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
+      default -> true;
+    };
   }
 }

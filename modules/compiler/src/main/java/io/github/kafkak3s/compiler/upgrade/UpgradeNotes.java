@@ -1,13 +1,15 @@
 package io.github.kafkak3s.compiler.upgrade;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Defaults.Level;
 import io.github.kafkak3s.compiler.cluster.ExposureType;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Selects the advice of the {@code upgrade} goal that applies to one cluster. */
 public final class UpgradeNotes {
@@ -22,7 +24,7 @@ public final class UpgradeNotes {
   public static List<String> recommendations(Cluster cluster) {
     UpgradeNotes selected = new UpgradeNotes(cluster);
     selected.addUnsetFields();
-    if (!cluster.defaults().isAtLeast(Level.LIVE_READINESS) || !cluster.hasCurrentProvisioner()) {
+    if (!cluster.has(Feature.LIVE_READINESS) || !cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
       selected.addProjectSetup();
     }
     return selected.notes;
@@ -31,8 +33,9 @@ public final class UpgradeNotes {
   /** Returns the limitations of a cluster's pod defaults. A note can have several lines. */
   public static List<String> limitations(Cluster cluster) {
     UpgradeNotes selected = new UpgradeNotes(cluster);
-    selected.addLimitations();
-    if (selected.lacks(Level.CERTIFICATE_RELOAD) && cluster.controllers().size() > 1) {
+    selected.notes.addAll(new OutdatedParts(cluster).bugsOf(Set.of(Part.PODS)));
+    if (!cluster.has(Feature.UNATTENDED_DISK_REPLACEMENT)
+        && cluster.controllers().size() > 1) {
       selected.addDiskReplacement();
     }
     return selected.notes;
@@ -83,49 +86,8 @@ public final class UpgradeNotes {
             .anyMatch(exposure -> exposure.type() == ExposureType.TLS_ROUTE),
         "Set asDefault on Traefik's entry points web and websecure (docs/external-access.md).");
     addIf(
-        lacks(Level.PROGRAM_CONFIG_MAPS) && cluster.brokers().size() > 1,
+        !cluster.has(Feature.PROGRAM_CONFIG_MAPS) && cluster.brokers().size() > 1,
         "If a broker that you added earlier has no replicas, drain it in one commit, and cancel the drain in the next (docs/scaling.md#remove-brokers).");
-  }
-
-  private void addLimitations() {
-    boolean hasSeveralNodes = cluster.nodes().size() > 1;
-    boolean hasTls = cluster.security().isPresent();
-    addIf(
-        lacks(Level.LIVE_READINESS) && hasSeveralNodes, "A broker that falls behind stays ready.");
-    addIf(
-        lacks(Level.LIVE_READINESS)
-            && cluster.brokers().size() < cluster.nodes().size(),
-        "A dedicated controller is ready as soon as its port is open.");
-    addIf(
-        lacks(Level.LIVE_READINESS)
-            && !lacks(Level.IN_SYNC_READINESS)
-            && hasSeveralNodes
-            && !cluster.hasRestarter()
-            && !cluster.isScaledUp(),
-        "Pods restart only 10 s apart, so clients can wait for an outdated IP address.");
-    addIf(
-        lacks(Level.LIVE_READINESS),
-        "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.");
-    addIf(
-        lacks(Level.PROGRAM_CONFIG_MAPS), "The NetworkPolicy blocks clients on the host network.");
-    addIf(
-        lacks(Level.PROGRAM_CONFIG_MAPS) && hasTls && cluster.hasExporter(),
-        "The certificate alert resets when the exporter pod is replaced.");
-    addIf(
-        lacks(Level.CERTIFICATE_RELOAD) && hasTls,
-        "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.");
-    addIf(
-        lacks(Level.CERTIFICATE_RELOAD),
-        "A container that restarts during a rolling update gets the new configuration early.");
-    addIf(
-        cluster.defaults().level() == Level.IN_SYNC_READINESS,
-        "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.");
-    addIf(
-        lacks(Level.IN_SYNC_READINESS) && hasSeveralNodes,
-        "Readiness checks only the port, so rolling updates do not wait for in-sync replicas.");
-    addIf(
-        lacks(Level.SAFER_STARTUP),
-        "The startup probe allows 15 minutes, regardless of the disk size.");
   }
 
   private void addDiskReplacement() {
@@ -150,10 +112,6 @@ public final class UpgradeNotes {
         printf "%%s\\n" permitted "$cluster" "$own:temporary-directory-0A,2147483647@localhost:1:temporary-directory-1A" \
         > /var/lib/kafka/data/kraft/may-format'
         2. Restore the pod's directory id (docs/replace-a-disk.md#extra-steps-for-a-scaled-up-cluster).""".formatted(cluster.namespace()));
-  }
-
-  private boolean lacks(Level level) {
-    return !cluster.defaults().isAtLeast(level);
   }
 
   private void addIf(boolean applies, String note) {

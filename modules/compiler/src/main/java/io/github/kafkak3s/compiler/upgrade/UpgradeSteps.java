@@ -1,12 +1,13 @@
 package io.github.kafkak3s.compiler.upgrade;
 
 import io.github.kafkak3s.compiler.cluster.Backup;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,7 @@ import java.util.List;
  * @param cluster the cluster after the change
  */
 public record UpgradeSteps(Cluster cluster) {
-  /** Returns the steps for replacing the given version of a program with the current version. */
+  /** Returns the steps for replacing the given version of a program with the cluster's version. */
   public List<String> from(BundledProgram program, ProgramVersion version) {
     return switch (program) {
       case PROVISION -> provisionerSteps(version);
@@ -27,33 +28,38 @@ public record UpgradeSteps(Cluster cluster) {
 
   private List<String> provisionerSteps(ProgramVersion version) {
     List<String> steps = new ArrayList<>();
-    if (version.isBefore(ProgramVersion.FIRST_WATCHER)) {
+    if (gains(Feature.CONTINUOUS_PROVISIONER, version)) {
       steps.add(
           "before you deploy, run mvn kafka-k3s:status, and declare the manual changes that you want to keep. The provisioner now corrects declared topics and users every minute");
     }
-    if (version == ProgramVersion.FIRST_MOVER || version == ProgramVersion.ONE_PASS) {
+    if (Feature.REPLICA_MOVES.isIn(version) && gains(Feature.CONTINUOUS_PROVISIONER, version)) {
       steps.add(
           "remove -c mover from your kubectl commands. The provisioner's pod now has one container");
     }
-    if (version.isBefore(ProgramVersion.FIRST_WATCHER) && patchesProvisioner()) {
+    if (gains(Feature.CONTINUOUS_PROVISIONER, version) && patchesProvisioner()) {
       steps.add(
           "review your patches of the provisioner. Changes to its former main or init container, and to the environment and resources of containers/1, now apply to its only container. A memory limit below 128Mi is ignored");
     }
-    if (version == ProgramVersion.JOB) {
+    if (gains(Feature.PROVISIONER_DEPLOYMENT, version)) {
       steps.add(
           "if you later revert this change with kubectl apply, run kubectl -n %1$s delete job -l kafka-k3s/cluster=%2$s before the revert, and kubectl -n %1$s delete deployment %2$s-provision after it"
               .formatted(cluster.namespace(), cluster.name()));
     }
-    if (cluster.managesUsers()) {
+    if (gains(Feature.MANUAL_LOCKOUTS, version) && cluster.managesUsers()) {
       steps.add(
           "deploy this change before you remove a DENY rule or raise a quota. The new provisioner would take the former setting for a manual lockout, and keep it until you run the command that status prints");
     }
-    if (cluster.managesUsers()
+    if (gains(Feature.REVOCATIONS_WHILE_PAUSED, version)
+        && cluster.managesUsers()
         && cluster.spec().value(KafkaSpec.PROVISIONER).value(ProvisionerSpec.PAUSED)) {
       steps.add(
           "before you deploy, declare the ALLOW rules that you added by hand. The provisioner now revokes access and applies new passwords even while it is paused");
     }
     return steps;
+  }
+
+  private boolean gains(Feature feature, ProgramVersion formerVersion) {
+    return cluster.has(feature) && !feature.isIn(formerVersion);
   }
 
   private boolean patchesProvisioner() {
@@ -66,7 +72,7 @@ public record UpgradeSteps(Cluster cluster) {
       steps.add(
           "if the restore is still running, let it finish before you deploy, because this change replaces its Job");
     }
-    if (!version.isBefore(ProgramVersion.FIRST_WATCHER)) {
+    if (!gains(Feature.LAST_BACKUP_KEPT, version)) {
       return steps;
     }
     steps.add(

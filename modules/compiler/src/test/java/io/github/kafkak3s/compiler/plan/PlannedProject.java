@@ -3,8 +3,10 @@ package io.github.kafkak3s.compiler.plan;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
-import io.github.kafkak3s.compiler.transition.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
@@ -14,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** An in-memory project in which each commit is planned, accepted and written, as by generate. */
@@ -33,14 +34,14 @@ public final class PlannedProject {
    */
   public Plan commit(String kafkaYaml) throws IOException {
     Files.writeString(project.resolve("kafka.yaml"), kafkaYaml);
-    CommittedBundles committed = CommittedBundles.of(output, "deploy").adoptingCurrentDefaults();
-    bundle = compile(committed);
+    CommittedBundles committed = CommittedBundles.of(output, "deploy");
+    bundle = compile(committed, Map.of());
     Planner planner = new Planner();
     Map<String, String> accepted = Transitions.compareBundles(
             committed, List.of(bundle), Set.copyOf(TransitionRules.ids()), new Findings(), planner)
         .acceptedRuleIds();
     if (!accepted.isEmpty()) {
-      bundle = compile(committed.withAcceptedChanges(accepted));
+      bundle = compile(committed, accepted);
     }
     CaseFiles.replaceContents(bundleDirectory(), bundle.files());
     List<Change> changes = planner.changesByDirectory().getOrDefault(bundle.directory(), List.of());
@@ -55,10 +56,13 @@ public final class PlannedProject {
     return output.resolve(bundle.directory());
   }
 
-  private Bundle compile(CommittedBundles committed) {
+  private Bundle compile(CommittedBundles committed, Map<String, String> accepted) {
     Findings findings = new Findings();
     return KafkaCompiler.compile(
-            project, project.resolve("kafka.yaml"), Optional.of(committed), findings)
+            new SourceFiles(project, project.resolve("kafka.yaml")),
+            committed,
+            CompileOptions.GENERATE.accepting(accepted),
+            findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
         .bundles()
         .get(0);

@@ -8,14 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.compiler.cluster.BundledProgram;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
-import io.github.kafkak3s.compiler.cluster.ProgramVersion;
-import io.github.kafkak3s.compiler.cluster.ReleasedProgram;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
+import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlWriter;
@@ -132,11 +134,15 @@ class LargeProgramTest {
     String text = Files.readString(CaseFiles.groupDirectory("bundles/topics/kafka.yaml"));
     KafkaFile file =
         KafkaFileReader.read("kafka.yaml", text, new Findings()).orElseThrow().get(0);
-    Defaults defaults = Defaults.NEWEST.withProvisionerAndJars(
-        ProgramVersion.CURRENT,
-        Map.of(BundledProgram.PROVISION, new ReleasedProgram(ProgramVersion.CURRENT, jars)));
+    OutputVersions versions = new OutputVersions(
+        Level.LIVE_READINESS,
+        Level.LIVE_READINESS,
+        ProgramVersion.MEMORY,
+        AdmissionPolicyVersion.THIRD,
+        Map.of(BundledProgram.PROVISION, new ReleasedProgram(ProgramVersion.MEMORY, jars)),
+        true);
     Cluster cluster = ClusterResolver.resolve(
-            file, defaults, new OptionCatalogues(), new Findings(), new ArrayList<>())
+            file, versions, new OptionCatalogues(), new Findings(), new ArrayList<>())
         .orElseThrow();
     List<ConfigMap> maps =
         new ArrayList<>(JarConfigMapRenderer.renderAdditional(cluster, BundledProgram.PROVISION));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
-import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class CommittedCaStateTest {
     return CommittedCaState.of(
             ClusterResolver.resolve(
                     source,
-                    Defaults.NEWEST,
+                    Upgrades.NEWEST,
                     new OptionCatalogues(),
                     new Findings(),
                     new ArrayList<>())

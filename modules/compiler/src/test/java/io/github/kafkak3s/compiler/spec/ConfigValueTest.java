@@ -4,7 +4,9 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,7 +138,11 @@ class ConfigValueTest {
   private Optional<Map<String, String>> compile(String section, String entry) {
     Path base = Path.of("").toAbsolutePath();
     String text = CLUSTER + SECTIONS.get(section).formatted(entry);
-    return KafkaCompiler.compile(base, base.resolve("kafka.yaml"), text, Optional.empty(), findings)
+    return KafkaCompiler.compile(
+            new SourceFiles(base, base.resolve("kafka.yaml"), text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            findings)
         .map(compilation -> compilation.bundles().get(0).files());
   }
 }

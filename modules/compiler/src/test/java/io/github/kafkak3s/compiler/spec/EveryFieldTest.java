@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.SourceMap;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -99,7 +101,11 @@ class EveryFieldTest {
   private record GoldenCluster(Path file, YamlMap tree) {
     Optional<Compilation> compile(YamlMap changed) {
       String text = JsonWriter.write(YamlTrees.toOrderedTree(changed));
-      return KafkaCompiler.compile(file.getParent(), file, text, Optional.empty(), new Findings());
+      return KafkaCompiler.compile(
+          new SourceFiles(file.getParent(), file, text),
+          CommittedBundles.NONE,
+          CompileOptions.NONE,
+          new Findings());
     }
   }
 

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -14,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -159,10 +161,9 @@ class CommitSequenceTest {
     Path file = released.resolve("kafka.yaml");
     String lowered = Files.readString(file).replace("retention.ms: 604800000", "retention.ms: 1d");
     Bundle bundle = KafkaCompiler.compile(
-            released,
-            file,
-            lowered,
-            Optional.of(CommittedBundles.of(output, "deploy")),
+            new SourceFiles(released, file, lowered),
+            CommittedBundles.of(output, "deploy"),
+            CompileOptions.NONE,
             new Findings())
         .orElseThrow()
         .bundles()

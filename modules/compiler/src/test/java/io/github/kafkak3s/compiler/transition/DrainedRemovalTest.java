@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -19,7 +22,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -207,7 +209,7 @@ class DrainedRemovalTest {
     BundleChanges changes = Transitions.compareBundles(
         committed, List.of(compile(pools, committed)), Set.of(accepted), findings);
     assertFalse(findings.hasErrors(), () -> findings.sorted().toString());
-    return compile(pools, committed.withAcceptedChanges(changes.acceptedRuleIds()));
+    return compile(pools, committed, CompileOptions.NONE.accepting(changes.acceptedRuleIds()));
   }
 
   private static List<String> errorsOfCheck(Bundle base, Bundle head) throws IOException {
@@ -220,10 +222,15 @@ class DrainedRemovalTest {
   }
 
   private static Bundle compile(String pools, CommittedBundles committed) throws IOException {
+    return compile(pools, committed, CompileOptions.NONE);
+  }
+
+  private static Bundle compile(String pools, CommittedBundles committed, CompileOptions options)
+      throws IOException {
     Path project = createDirectory();
     Path file = Files.writeString(project.resolve("kafka.yaml"), HEADER + pools);
     Findings findings = new Findings();
-    return KafkaCompiler.compile(project, file, Optional.of(committed), findings)
+    return KafkaCompiler.compile(new SourceFiles(project, file), committed, options, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
         .bundles()
         .get(0);

@@ -2,12 +2,16 @@ package io.github.kafkak3s.compiler.transition;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.Confirmation;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.ParentCommit;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,12 +25,10 @@ import java.util.stream.Stream;
 /** A commit of a cluster with the brokers 0 and 1. To revert, a test uses an earlier instance. */
 public record GeneratedCommit(Bundle bundle) {
   private static final Path PROJECT = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
-  private static final CommittedBundles NOTHING =
-      CommittedBundles.of(PROJECT.resolve("deploy"), "deploy");
 
   /** Generates the first commit from additional lines of {@code spec}. */
   public static GeneratedCommit first(String... spec) {
-    return generate(NOTHING, String.join("\n  ", spec));
+    return generate(CommittedBundles.NONE, String.join("\n  ", spec));
   }
 
   /** Generates a commit on top of this commit, without checking the change. */
@@ -38,7 +40,8 @@ public record GeneratedCommit(Bundle bundle) {
   public GeneratedCommit confirm(String deleteRecords, String... spec) {
     List<Confirmation> confirmations =
         Stream.of(deleteRecords.split(",", -1)).map(Confirmation::parse).toList();
-    return generate(asCommitted().withConfirmations(confirmations), String.join("\n  ", spec));
+    return generate(
+        asCommitted(), CompileOptions.NONE.confirming(confirmations), String.join("\n  ", spec));
   }
 
   /** Generates on top of these uncommitted files, with the given parent commits. */
@@ -57,7 +60,7 @@ public record GeneratedCommit(Bundle bundle) {
   }
 
   public List<String> stateLines() {
-    return StateFile.scan(bundle.files().values()).lines().stream()
+    return BundleFiles.of(bundle).desiredState().lines().stream()
         .map(StateLine::text)
         .toList();
   }
@@ -67,10 +70,15 @@ public record GeneratedCommit(Bundle bundle) {
     bundle
         .files()
         .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
-    return NOTHING.ofOtherCommit("deploy", files);
+    return CommittedBundles.NONE.ofOtherCommit("deploy", files);
   }
 
   private static GeneratedCommit generate(CommittedBundles committed, String spec) {
+    return generate(committed, CompileOptions.NONE, spec);
+  }
+
+  private static GeneratedCommit generate(
+      CommittedBundles committed, CompileOptions options, String spec) {
     String text = """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
@@ -86,7 +94,10 @@ public record GeneratedCommit(Bundle bundle) {
         """.formatted(spec);
     Findings findings = new Findings();
     return new GeneratedCommit(KafkaCompiler.compile(
-            PROJECT, PROJECT.resolve("kafka.yaml"), text, Optional.of(committed), findings)
+            new SourceFiles(PROJECT, PROJECT.resolve("kafka.yaml"), text),
+            committed,
+            options,
+            findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))
         .bundles()
         .get(0));

@@ -7,14 +7,16 @@ import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LineEdits;
+import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,11 +146,10 @@ record TransitionCase(
     }
     Findings findings = new Findings();
     var compilation = KafkaCompiler.compile(
-        project,
-        project.resolve(name),
-        Optional.of(CommittedBundles.of(output, "deploy")
-            .withAcceptedChanges(committed.stream()
-                .collect(Collectors.toMap(Bundle::directory, bundle -> accepted)))),
+        new SourceFiles(project, project.resolve(name)),
+        CommittedBundles.of(output, "deploy"),
+        CompileOptions.NONE.accepting(
+            committed.stream().collect(Collectors.toMap(Bundle::directory, bundle -> accepted))),
         findings);
     assertEquals(List.of(), findings.sorted());
     return compilation.orElseThrow().bundles();

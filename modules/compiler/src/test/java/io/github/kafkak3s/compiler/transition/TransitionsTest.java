@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Planner;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -31,14 +33,15 @@ class StateFormatTest {
         GoldenBundles.compileToDirectory("with-backup"),
         GoldenBundles.compileScaledUpCluster());
     for (Path bundle : bundles) {
-      for (String file : CaseFiles.readFiles(bundle).values()) {
-        List<String> written = file.lines()
+      for (Map.Entry<String, String> file : CaseFiles.readFiles(bundle).entrySet()) {
+        List<String> written = file.getValue()
+            .lines()
             .dropWhile(line -> !line.equals(HEADER))
             .skip(1)
             .takeWhile(line -> line.startsWith("    "))
             .map(String::strip)
             .toList();
-        StateFile inPlugin = StateFile.scan(List.of(file));
+        StateFile inPlugin = new BundleFiles("deploy", Map.ofEntries(file)).desiredState();
         assertEquals(
             written.stream().filter(line -> !line.startsWith("#")).toList(),
             inPlugin.lines().stream().map(StateLine::text).toList(),

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.manifests.bundle;
 
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
- * Identifies the files that the plugin may overwrite or delete: files whose first line is exactly
+ * Identifies the files that the plugin may overwrite or delete: files that start with
  * {@link #HEADER}, and the plugin's temporary files.
  */
 public final class GeneratedFileMarkers {
@@ -15,8 +16,12 @@ public final class GeneratedFileMarkers {
 
   private static final String TEMPORARY_FILE_MARKER = ".kafka-k3s-tmp";
 
-  /** The number of bytes needed to detect the header and its line ending. */
-  static final int HEADER_CHECK_BYTES = HEADER.length() + 2;
+  /** Editors can add a byte order mark, and YAML formatters a document start marker. */
+  private static final Pattern START =
+      Pattern.compile("\\uFEFF?(---\r?\n)?" + Pattern.quote(HEADER) + "(\r?\n|\\z)");
+
+  /** The number of bytes needed to detect the header, with both markers and its line ending. */
+  static final int HEADER_CHECK_BYTES = HEADER.length() + 10;
 
   private GeneratedFileMarkers() {}
 
@@ -27,10 +32,11 @@ public final class GeneratedFileMarkers {
    * @param bytes the file's content, or at least its first {@link #HEADER_CHECK_BYTES} bytes
    */
   static boolean hasHeader(byte[] bytes) {
-    String start = new String(bytes, StandardCharsets.ISO_8859_1);
-    return start.equals(HEADER)
-        || start.startsWith(HEADER + "\n")
-        || start.startsWith(HEADER + "\r\n");
+    return hasHeader(new String(bytes, StandardCharsets.UTF_8));
+  }
+
+  public static boolean hasHeader(String text) {
+    return START.matcher(text).lookingAt();
   }
 
   static boolean isTemporary(String fileName) {

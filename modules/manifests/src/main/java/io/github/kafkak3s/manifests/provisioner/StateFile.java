@@ -53,21 +53,6 @@ public final class StateFile {
     return file;
   }
 
-  /**
-   * Reads the file from the YAML text of generated ConfigMaps. The YAML is not parsed, so this also
-   * works on files with merge conflicts, and then returns the lines of both sides.
-   */
-  public static StateFile scan(Collection<String> configMapTexts) {
-    StateFile file = new StateFile();
-    for (String text : configMapTexts) {
-      int start = text.indexOf("\n  " + KEY + ": ");
-      if (start >= 0) {
-        file.addLines(text.substring(start), StateFile::locationInFile);
-      }
-    }
-    return file;
-  }
-
   private static SourceLocation locationInFile(int line) {
     return new SourceLocation(KEY, line, 1, "");
   }

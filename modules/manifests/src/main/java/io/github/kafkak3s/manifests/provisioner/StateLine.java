@@ -141,6 +141,14 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     return settings;
   }
 
+  /** Returns the config properties of a topic line. */
+  public Map<String, String> topicConfig() {
+    Map<String, String> config = settings();
+    config.remove(PARTITIONS);
+    config.remove(REPLICAS);
+    return config;
+  }
+
   /** Returns the value of a setting, or empty if it is missing or is not a non-negative int. */
   public OptionalInt number(String setting) {
     return parseNumber(settings().getOrDefault(setting, ""));

@@ -192,7 +192,16 @@ class BundleStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\n", " ", "\uFEFF", "kind: Service\n"})
+  @ValueSource(strings = {"\uFEFF", "---\n", "\uFEFF---\r\n"})
+  void recognizesHeaderAfterMarkersOfEditorsAndFormatters(String start) throws IOException {
+    Files.createDirectories(output.resolve("dev"));
+    Files.writeString(output.resolve("dev/a.yaml"), start + GeneratedFileMarkers.HEADER + "\r\na:");
+    assertEquals(
+        FileState.EDITED, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", " ", "kind: Service\n"})
   void recognizesHeaderOnlyAsExactFirstLine(String start) throws IOException {
     Files.createDirectories(output.resolve("dev"));
     Files.writeString(output.resolve("dev/a.yaml"), start + GeneratedFileMarkers.HEADER);

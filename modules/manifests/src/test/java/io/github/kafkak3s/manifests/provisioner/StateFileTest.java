@@ -8,7 +8,6 @@ import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StateFileTest {
@@ -32,14 +31,5 @@ class StateFileTest {
     assertEquals(Map.of("replicas", "3", "partitions", "x"), topic.settings());
     assertEquals(OptionalInt.of(3), topic.number(StateLine.REPLICAS));
     assertEquals(OptionalInt.empty(), topic.number(StateLine.PARTITIONS));
-  }
-
-  @Test
-  void scanReadsBothSidesOfMergeConflictAndIgnoresOtherConfigMaps() {
-    StateFile file = StateFile.scan(List.of(
-        "data:\n  script: |\n    drain 9\n",
-        "data:\n  cluster.state: |\n<<<<<<< HEAD\n    drain 3\n=======\n    drain 4\n    drain x\n"
-            + ">>>>>>> other\n  client.properties: |\n    bootstrap.servers=kafka-0:9092\n"));
-    assertEquals(Set.of(3, 4), file.nodeIds(Kind.DRAIN));
   }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ class DenialReportTest {
     Bundle bundle = compilation.bundles().get(0);
     return new DenialReport(
             compilation.files().get(bundle.directory()),
-            StateFile.scan(bundle.files().values()),
+            BundleFiles.of(bundle).desiredState(),
             List.of(requests))
         .format(name -> name);
   }

@@ -8,6 +8,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Choices;
 import io.github.kafkak3s.ManifestMutator;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;

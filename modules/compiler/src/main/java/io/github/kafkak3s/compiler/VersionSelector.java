@@ -1,0 +1,209 @@
+package io.github.kafkak3s.compiler;
+
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.DefaultRetention;
+import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.previous.PreviousBundle;
+import io.github.kafkak3s.compiler.render.ObjectOrigin;
+import io.github.kafkak3s.compiler.render.RenderedObject;
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
+import io.github.kafkak3s.compiler.version.Part;
+import io.github.kafkak3s.compiler.version.Upgrades;
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the {@link OutputVersions} of one cluster.
+ *
+ * <p>A new cluster gets the newest versions. A committed bundle keeps its versions, so that a
+ * plugin upgrade alone changes no file. A part is upgraded only if a change to kafka.yaml affects
+ * it anyway, or if the {@link UpgradeScope} includes it. To detect such a change, the cluster is
+ * first rendered with its previous versions, and then once more for each upgrade.
+ */
+final class VersionSelector {
+  private final KafkaFile file;
+  private final PreviousBundle previous;
+  private final CompileOptions options;
+  private final OptionCatalogues catalogues;
+  private OutputVersions versions;
+  private RenderedCluster rendering;
+
+  VersionSelector(
+      KafkaFile file,
+      PreviousBundle previous,
+      CompileOptions options,
+      OptionCatalogues catalogues) {
+    this.file = file;
+    this.previous = previous;
+    this.options = options;
+    this.catalogues = catalogues;
+  }
+
+  RenderedCluster render() {
+    versions = previous.versions().orElseGet(this::versionsOfNewBundle);
+    boolean preparesCommit = options.upgrade() != UpgradeScope.NONE;
+    if (preparesCommit) {
+      versions = Upgrades.withEarlyFormatGuard(versions);
+    }
+    rendering = RenderedCluster.render(file, previous, options, versions, catalogues);
+    if (rendering.cluster().isEmpty()) {
+      return rendering;
+    }
+    if (previous.versions().isPresent()) {
+      upgrade(versions.level());
+    } else if (preparesCommit) {
+      rendering.notes().addAll(DefaultRetention.derivedRetentionNotes(cluster()));
+    }
+    return rendering;
+  }
+
+  /**
+   * A cluster with {@code bootstrap: false} has records, so it gets no default that could delete
+   * them.
+   */
+  private OutputVersions versionsOfNewBundle() {
+    return file.spec().value(KafkaSpec.BOOTSTRAP)
+        ? Upgrades.NEWEST
+        : Upgrades.newestFormedWith(Level.INITIAL);
+  }
+
+  private void upgrade(Level previousLevel) {
+    boolean requestsRestart = options.upgrade() == UpgradeScope.PROGRAMS_AND_PODS;
+    // Upgrade one defaults version at a time, because a user's patch may only apply to the output
+    // of an older version.
+    while (versions.level() != Upgrades.newestLevelReachableFrom(previousLevel)
+        && (requestsRestart || restartsAllPods())) {
+      if (!tryVersions(
+          Upgrades.toNextLevel(versions), "the newer pod defaults of this plugin version")) {
+        return;
+      }
+    }
+    if (requestsRestart || options.upgrade() == UpgradeScope.PROGRAMS) {
+      tryVersions(
+          Upgrades.toNewest(
+              versions, Part.PROVISIONER, Part.BACKUP, Part.RESTARTER, Part.ADMISSION_POLICY),
+          "the current programs and admission policy");
+    } else {
+      upgradeChangedPrograms(previousLevel);
+    }
+    if (versions.level() != previousLevel && restartsAllPods()) {
+      String reason = requestsRestart
+          ? "the Kafka pods get the plugin's newer defaults. "
+          : "this change restarts every pod anyway, so the plugin's newer defaults are applied as well. ";
+      rendering.notes().add(reason + describeChanges(previousLevel, versions.level()));
+    }
+  }
+
+  static String describeChanges(Level from, Level to) {
+    return Feature.describedBetween(Part.PODS, from, to).stream()
+        .map(Feature::effect)
+        .collect(Collectors.joining(" "));
+  }
+
+  private void upgradeChangedPrograms(Level previousLevel) {
+    // These two are upgraded together, because the provisioner must recognize the topics that a
+    // restore is creating.
+    OutputVersions next = Upgrades.toNewest(versions, Part.PROVISIONER, Part.BACKUP);
+    if (!next.equals(versions) && (changesProvisioner() || changesBackup())) {
+      tryVersions(next, "the newer version of the provisioner, which manages topics and users");
+    }
+    if (cluster().hasAdmissionPolicy()
+        && Upgrades.isOutdated(versions, Part.ADMISSION_POLICY)
+        && affectsAdmissionPolicy(previousLevel)) {
+      tryVersions(
+          Upgrades.toNewest(versions, Part.ADMISSION_POLICY),
+          "the newer version of the admission policy");
+    }
+    if (Upgrades.isOutdated(versions, Part.RESTARTER)
+        && (changesStatefulSet() || changesBackup())) {
+      tryVersions(
+          Upgrades.toNewest(versions, Part.RESTARTER), "the newer version of the restarter");
+    }
+  }
+
+  private boolean affectsAdmissionPolicy(Level previousLevel) {
+    // The older policies cannot tell whether a drain was deployed.
+    if (!file.spec().value(KafkaSpec.DRAIN).isEmpty() && changesProvisioner()) {
+      return true;
+    }
+    return versions.has(Feature.POLICY_FINALIZER)
+        ? versions.level() != previousLevel
+        : changesStatefulSet();
+  }
+
+  /**
+   * Returns false after a merge conflict in a pod template, because the running template is
+   * unknown.
+   */
+  private boolean restartsAllPods() {
+    BundleFiles next = renderedFiles();
+    return previous.statefulSetFiles().stream().allMatch(name -> {
+      Set<Object> templates = previous.files().valuesAt(name, "spec", "template");
+      return templates.size() == 1
+          && !previous.files().hasSameObjects(name, next)
+          && !templates.equals(next.valuesAt(name, "spec", "template"));
+    });
+  }
+
+  private boolean changesStatefulSet() {
+    return addsOrChanges(object -> "StatefulSet".equals(object.tree().get("kind")));
+  }
+
+  /** The provisioner's workload has the checksums of its ConfigMaps. */
+  private boolean changesProvisioner() {
+    return addsOrChanges(object -> object.origin().component() == ObjectOrigin.Component.PROVISIONER
+        && !"ConfigMap".equals(object.tree().get("kind")));
+  }
+
+  private boolean changesBackup() {
+    return addsOrChanges(object -> object.origin().component() == ObjectOrigin.Component.BACKUP
+        || object.origin().component() == ObjectOrigin.Component.RESTORE);
+  }
+
+  private boolean addsOrChanges(Predicate<RenderedObject> selector) {
+    BundleFiles next = renderedFiles();
+    return rendering.objects().stream()
+        .filter(selector)
+        .anyMatch(object -> !previous.files().hasSameObjects(object.fileName(), next));
+  }
+
+  private BundleFiles renderedFiles() {
+    return BundleFiles.of(Bundle.of(file.directory(), rendering.texts()));
+  }
+
+  /**
+   * Renders the cluster with other versions. If that fails, keeps the versions, adds a note, and
+   * returns false.
+   *
+   * @param description the name of the upgrade, for the note
+   */
+  private boolean tryVersions(OutputVersions next, String description) {
+    RenderedCluster attempt = RenderedCluster.render(file, previous, options, next, catalogues);
+    for (Finding error : attempt.findings().sorted()) {
+      if (error.severity() == Severity.ERROR) {
+        String note =
+            "cannot apply %s. The manifests keep the older version, because line %s of kafka.yaml would otherwise have this error: %s";
+        rendering
+            .notes()
+            .add(note.formatted(description, error.location().line(), error.message()));
+        return false;
+      }
+    }
+    versions = next;
+    rendering = attempt;
+    return true;
+  }
+
+  private Cluster cluster() {
+    return rendering.cluster().orElseThrow();
+  }
+}

@@ -1,0 +1,49 @@
+package io.github.kafkak3s.compiler.render;
+
+import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
+import io.github.kafkak3s.compiler.version.Version;
+import io.github.kafkak3s.core.yaml.YamlTrees;
+import java.util.Map;
+
+/**
+ * The annotations that record the versions of a bundle, by which an older plugin also refuses it.
+ * They are not on pod templates, so changing them restarts no pod.
+ */
+public final class VersionAnnotations {
+  /** On the StatefulSets, from defaults version 2. */
+  public static final String DEFAULTS = "kafka-k3s/defaults";
+
+  public static final String FORMED_WITH = "kafka-k3s/formed-with-defaults";
+
+  /** On the ConfigMap of a program's first jar, in versions after {@link ProgramVersion#MEMORY}. */
+  public static final String PROGRAM = "kafka-k3s/program-version";
+
+  /** Reserved for admission policies after {@link AdmissionPolicyVersion#THIRD}. */
+  public static final String POLICY = "kafka-k3s/policy-version";
+
+  private VersionAnnotations() {}
+
+  /** Adds the annotations that belong on an already patched object. */
+  static void addTo(Map<String, Object> object, OutputVersions versions) {
+    if (versions.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
+      add(object, DEFAULTS, versions.level());
+      if (versions.initialLevel() != versions.level()) {
+        add(object, FORMED_WITH, versions.initialLevel());
+      }
+    }
+    for (BundledProgram program : BundledProgram.values()) {
+      if (YamlTrees.valueAt(object, "binaryData", program.fileName()) != null
+          && ProgramVersion.MEMORY.isBefore(versions.ofJars(program))) {
+        add(object, PROGRAM, versions.ofJars(program));
+      }
+    }
+  }
+
+  private static void add(Map<String, Object> object, String key, Version version) {
+    Annotations.addIfAbsent(object, key, Integer.toString(version.number()));
+  }
+}

@@ -1,0 +1,215 @@
+package io.github.kafkak3s.compiler.version;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The table of the differences between versions. A feature belongs to the version that introduced
+ * it, and to all later versions. A row can also describe the feature's effect, for the plan, and
+ * the known bug of the earlier versions, for {@code upgrade}.
+ */
+public enum Feature {
+  STABLE_ANTI_AFFINITY(pods(Level.STABLE_ANTI_AFFINITY)
+      .effect("Adding a pool of brokers no longer restarts any pods.")),
+  SAFER_STARTUP(pods(Level.SAFER_STARTUP)
+      .effect(
+          "The status of a failed pod shows why it failed. The startup probe waits longer for a large disk.")
+      .fixes("The startup probe allows 15 minutes, regardless of the disk size.")),
+  FORMAT_SCRIPT_OUTSIDE_CHECKSUM(
+      pods(Level.SAFER_STARTUP).effect("Changing metadataVersion no longer restarts any pods.")),
+  NO_SYSTEM_NAMESPACES(pods(Level.SAFER_STARTUP)),
+  RETENTION_BY_DISK_SIZE(newClusters(Level.SAFER_STARTUP)),
+  NO_PROVISIONING_JOB(
+      pods(Level.PROVISIONER_DEPLOYMENT)
+          .effect(
+              "Topics and users are also updated when you revert a commit. An unchanged StatefulSet is no longer reported as configured by kubectl apply.")),
+  QUORUM_GROWTH(pods(Level.PROVISIONER_DEPLOYMENT)),
+  IN_SYNC_READINESS(pods(Level.IN_SYNC_READINESS)
+      .effect(
+          "Rolling updates and kubectl drain wait until the replicas of a restarted broker are in sync.")
+      .fixes(
+          "Readiness checks only the port, so rolling updates do not wait for in-sync replicas.")),
+  READINESS_AGENT(
+      pods(Level.READINESS_AGENT)
+          .effect(
+              "The readiness probe no longer starts a JVM, and works with any number of topics.")
+          .fixes(
+              "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.")),
+  FORMAT_GUARD(pods(Level.READINESS_AGENT)),
+  NO_READINESS_SCRIPT(newClusters(Level.READINESS_AGENT)),
+  CERTIFICATE_RELOAD(
+      pods(Level.CERTIFICATE_RELOAD)
+          .effect("Kafka loads a renewed certificate without a restart.")
+          .fixes(
+              "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.")),
+  CONFIG_COPY(pods(Level.CERTIFICATE_RELOAD)
+      .effect(
+          "A container that restarts during a rolling update keeps the configuration that its pod started with.")
+      .fixes(
+          "A container that restarts during a rolling update gets the new configuration early.")),
+  APPENDED_PATCH_VARIABLES(pods(Level.CERTIFICATE_RELOAD)),
+  UNATTENDED_DISK_REPLACEMENT(pods(Level.CERTIFICATE_RELOAD)),
+  PROGRAM_CONFIG_MAPS(
+      pods(Level.PROGRAM_CONFIG_MAPS)
+          .effect(
+              "The plugin's helper program node.jar has a ConfigMap of its own, which shows its SHA-256.")),
+  HOST_NETWORK_CLIENTS(pods(Level.PROGRAM_CONFIG_MAPS)
+      .effect("Pods on the host network can connect to Kafka.")
+      .fixes("The NetworkPolicy blocks clients on the host network.")),
+  AGGREGATED_CERTIFICATE_ALERT(pods(Level.PROGRAM_CONFIG_MAPS)
+      .effect("The certificate alert keeps firing when the exporter pod is replaced.")
+      .fixes("The certificate alert resets when the exporter pod is replaced.")),
+  LIVE_READINESS(pods(Level.LIVE_READINESS)
+      .effect("A broker or controller that falls behind becomes unready.")
+      .fixes("A broker that falls behind stays ready.")),
+  READINESS_AGENT_IN_EVERY_POD(pods(Level.LIVE_READINESS)
+      .fixes("A dedicated controller is ready as soon as its port is open.")),
+  PAUSE_BETWEEN_RESTARTS(pods(Level.LIVE_READINESS)
+      .fixes("Pods restart only 10 s apart, so clients can wait for an outdated IP address.")),
+  SHARED_KUBERNETES_NODES(
+      pods(Level.LIVE_READINESS)
+          .effect(
+              "A pool with spread: preferred or none can share Kubernetes nodes with the other pools.")
+          .fixes(
+              "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.")),
+
+  PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
+  REPLICA_MOVES(
+      provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),
+  CONTINUOUS_PROVISIONER(provisioner(ProgramVersion.FIRST_WATCHER)
+      .protects(Concern.ACCESS)
+      .effect("removes surplus permissions every minute")),
+  RETENTION_REQUESTS(provisioner(ProgramVersion.FIRST_WATCHER)
+      .protects(Concern.RECORDS)
+      .effect("lowers retention only on request")),
+  MANUAL_LOCKOUTS(provisioner(ProgramVersion.MEMORY)
+      .protects(Concern.ACCESS)
+      .effect("keeps manual lockouts")
+      .fixes("The old provisioner can restore access that was revoked by hand.")),
+  GUARDED_DELETIONS(provisioner(ProgramVersion.MEMORY)
+      .protects(Concern.RECORDS)
+      .effect("deletes an absent topic only once")
+      .fixes("The old provisioner can delete records that no plan has listed.")),
+  HELD_CLEANUP_POLICY(provisioner(ProgramVersion.MEMORY)
+      .protects(Concern.RECORDS)
+      .effect("keeps all records while a cleanup.policy is on hold")),
+  PROVISIONER_LIVENESS(provisioner(ProgramVersion.MEMORY).effect("restarts if it hangs")),
+  ACCESS_ALERT(provisioner(ProgramVersion.MEMORY)),
+  REVOCATIONS_WHILE_PAUSED(provisioner(ProgramVersion.MEMORY)),
+  NAME_SECTIONS(provisioner(ProgramVersion.MEMORY)),
+
+  SIMULTANEOUS_BACKUPS(
+      backup(ProgramVersion.ONE_PASS).effect("backs up all brokers at the same time")),
+  BACKUP_VERIFICATION(backup(ProgramVersion.ONE_PASS).effect("verifies the backups every night")),
+  STRICT_BACKUPS(backup(ProgramVersion.FIRST_WATCHER)
+      .effect("fails if the repository has vanished or a partition is offline")),
+  LAST_BACKUP_KEPT(backup(ProgramVersion.FIRST_WATCHER)
+      .protects(Concern.RECORDS)
+      .effect("keeps the last backup of a lost topic or cluster")
+      .fixes("Pruning can delete the only backup of a lost topic.")),
+  REPLACEABLE_BACKUP_JOBS(backup(ProgramVersion.FIRST_WATCHER)),
+  RESTORED_RECORDS_KEPT(backup(ProgramVersion.MEMORY)
+      .effect("protects restored records when their cleanup.policy has changed")
+      .fixes("Restored records can expire right after a restore.")),
+
+  STUCK_JOB_DELETION(
+      restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),
+  STUCK_JOB_GRACE_PERIOD(restarter(ProgramVersion.MEMORY)
+      .effect("waits for a backup Job that is only briefly unready")),
+
+  POLICY_FINALIZER(policy(AdmissionPolicyVersion.SECOND)
+      .effect("survives kubectl delete -k")
+      .fixes("The old admission policy does not survive kubectl delete -k.")),
+  POLICY_REQUIRES_DRAIN(policy(AdmissionPolicyVersion.THIRD)
+      .effect("rejects removing a broker before its drain is deployed")
+      .fixes("The old admission policy allows removing a broker before its drain is deployed."));
+
+  /** The subject that is at risk without a feature. */
+  public enum Concern {
+    ACCESS,
+    RECORDS,
+    OTHER
+  }
+
+  private record Row(
+      Part part, Version since, Concern concern, Optional<String> effect, Optional<String> bug) {
+    Row(Part part, Version since) {
+      this(part, since, Concern.OTHER, Optional.empty(), Optional.empty());
+    }
+
+    Row protects(Concern subject) {
+      return new Row(part, since, subject, effect, bug);
+    }
+
+    Row effect(String text) {
+      return new Row(part, since, concern, Optional.of(text), bug);
+    }
+
+    Row fixes(String text) {
+      return new Row(part, since, concern, effect, Optional.of(text));
+    }
+  }
+
+  private final Row row;
+
+  Feature(Row row) {
+    this.row = row;
+  }
+
+  private static Row pods(Level since) {
+    return new Row(Part.PODS, since);
+  }
+
+  /** Starts the row of a default that must never reach a running cluster, such as a size limit. */
+  private static Row newClusters(Level since) {
+    return new Row(Part.FIRST_DEPLOYMENT, since);
+  }
+
+  private static Row provisioner(ProgramVersion since) {
+    return new Row(Part.PROVISIONER, since);
+  }
+
+  private static Row backup(ProgramVersion since) {
+    return new Row(Part.BACKUP, since);
+  }
+
+  private static Row restarter(ProgramVersion since) {
+    return new Row(Part.RESTARTER, since);
+  }
+
+  private static Row policy(AdmissionPolicyVersion since) {
+    return new Row(Part.ADMISSION_POLICY, since);
+  }
+
+  /** Returns the features that exactly one of two versions has, if they have a described effect. */
+  public static List<Feature> describedBetween(Part part, Version one, Version other) {
+    return Stream.of(values())
+        .filter(each -> each.part() == part && each.row.effect().isPresent())
+        .filter(each -> each.isIn(one) != each.isIn(other))
+        .toList();
+  }
+
+  /** Returns whether the given version of this feature's {@link #part} has the feature. */
+  public boolean isIn(Version version) {
+    return version.number() >= row.since().number();
+  }
+
+  public Part part() {
+    return row.part();
+  }
+
+  public Concern concern() {
+    return row.concern();
+  }
+
+  /** Returns whole sentences for the Kafka pods, and a verb phrase for any other part. */
+  public String effect() {
+    return row.effect().orElseThrow();
+  }
+
+  /** Returns the known bug or limitation of the versions that lack this feature. */
+  public Optional<String> fixedBug() {
+    return row.bug();
+  }
+}

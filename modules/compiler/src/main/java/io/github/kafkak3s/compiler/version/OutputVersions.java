@@ -1,0 +1,59 @@
+package io.github.kafkak3s.compiler.version;
+
+import io.github.kafkak3s.core.kafka.KafkaRelease;
+import io.github.kafkak3s.core.kafka.KafkaReleases;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The versions of a bundle's parts. A committed bundle keeps them, so that a plugin upgrade alone
+ * changes no file and restarts no pod.
+ *
+ * @param initialLevel the defaults version with which the cluster was first deployed
+ * @param provisioner the version of the provisioner, which is also defined if the bundle has none
+ * @param releasedJars the committed jars that the bundle keeps instead of the plugin's own jars
+ * @param hasEarlyFormatGuard whether the bundle adopts {@link Feature#FORMAT_GUARD} as soon as that
+ *     restarts no pod
+ */
+public record OutputVersions(
+    Level level,
+    Level initialLevel,
+    ProgramVersion provisioner,
+    AdmissionPolicyVersion admissionPolicy,
+    Map<BundledProgram, ReleasedProgram> releasedJars,
+    boolean hasEarlyFormatGuard) {
+  public boolean has(Feature feature) {
+    return feature.isIn(of(feature.part()));
+  }
+
+  /** Returns the version of a part. For a missing part, returns the version that it would get. */
+  public Version of(Part part) {
+    return switch (part) {
+      case PODS -> level;
+      case FIRST_DEPLOYMENT -> initialLevel;
+      case NODE_JAR -> ofJars(BundledProgram.NODE);
+      case PROVISIONER -> provisioner;
+      case BACKUP -> ofJars(BundledProgram.BACKUP);
+      case RESTARTER -> ofJars(BundledProgram.RESTARTER);
+      case ADMISSION_POLICY -> admissionPolicy;
+    };
+  }
+
+  /** Returns the version of the {@link #jars} of a program. */
+  public ProgramVersion ofJars(BundledProgram program) {
+    ReleasedProgram kept = releasedJars.get(program);
+    return kept == null ? program.builtVersion() : kept.version();
+  }
+
+  /** Returns the jars of a program that the cluster runs. */
+  public List<BundledProgram.Jar> jars(BundledProgram program) {
+    ReleasedProgram kept = releasedJars.get(program);
+    return kept == null ? program.jars() : kept.jars();
+  }
+
+  /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
+  public boolean detectsBootstrapAutomatically(KafkaRelease release) {
+    return has(hasEarlyFormatGuard ? Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM : Feature.FORMAT_GUARD)
+        && release.isAtLeast(KafkaReleases.Threshold.GUARDED_FORMAT);
+  }
+}

@@ -1,0 +1,36 @@
+package io.github.kafkak3s.compiler.version;
+
+/**
+ * The versions of the bundled programs, oldest first. The programs are released together, and each
+ * version is named after its provisioner.
+ */
+public enum ProgramVersion implements Version {
+  /** The provisioner runs as a Job, as in defaults versions 1 to 3. */
+  JOB,
+
+  /**
+   * The provisioner applies the declared state in an init container, as in defaults versions 4 to
+   * 7.
+   */
+  INIT_CONTAINER,
+
+  /** Adds the {@code mover} container and backups, as in defaults version 8. */
+  FIRST_MOVER,
+
+  /** Adds the restarter. The provisioner still applies the declared state only once per commit. */
+  ONE_PASS,
+
+  /** The provisioner keeps running, and the restarter deletes stuck backup Jobs. */
+  FIRST_WATCHER,
+
+  /** The provisioner keeps a memory in Kafka, and large programs are split into several jars. */
+  MEMORY;
+
+  public static ProgramVersion ofNumber(String number) {
+    return values()[Integer.parseInt(number) - 1];
+  }
+
+  public boolean isBefore(ProgramVersion other) {
+    return compareTo(other) < 0;
+  }
+}

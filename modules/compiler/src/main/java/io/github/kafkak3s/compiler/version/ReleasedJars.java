@@ -1,0 +1,73 @@
+package io.github.kafkak3s.compiler.version;
+
+import io.github.kafkak3s.compiler.version.BundledProgram.Jar;
+import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Recognizes the jars of released plugin versions by the digests in {@code released-jars.txt}. A
+ * bundle keeps only those jars, so {@code check} fails if a jar was modified.
+ */
+public final class ReleasedJars {
+  record Release(BundledProgram program, ProgramVersion version, Level newestLevel) {}
+
+  /** The digests of each release's jars by file name, with the first jar first. */
+  static final Map<Release, Map<String, String>> DIGESTS = readDigests();
+
+  private ReleasedJars() {}
+
+  private static Map<Release, Map<String, String>> readDigests() {
+    Map<Release, Map<String, String>> digests = new LinkedHashMap<>();
+    for (String line :
+        Resources.readText(ReleasedJars.class, "released-jars.txt").lines().toList()) {
+      if (!line.startsWith("#")) {
+        String[] cells = line.split(" +");
+        Release release = new Release(
+            BundledProgram.valueOf(cells[0]),
+            ProgramVersion.valueOf(cells[1]),
+            Level.valueOf(cells[2]));
+        digests.computeIfAbsent(release, any -> new LinkedHashMap<>()).put(cells[3], cells[4]);
+      }
+    }
+    return digests;
+  }
+
+  public static boolean hasJarNamed(String fileName) {
+    return DIGESTS.values().stream().anyMatch(digests -> digests.containsKey(fileName));
+  }
+
+  /** Returns the complete programs among the jars that are older than the plugin's own. */
+  public static Map<BundledProgram, ReleasedProgram> findAmong(List<Jar> committed, Level level) {
+    Map<BundledProgram, ReleasedProgram> programs = new EnumMap<>(BundledProgram.class);
+    DIGESTS.forEach((release, digests) -> {
+      List<Jar> jars = new ArrayList<>();
+      digests.forEach((name, sha256) -> committed.stream()
+          .filter(jar -> jar.fileName().equals(name) && jar.sha256().equals(sha256))
+          .findFirst()
+          .ifPresent(jars::add));
+      if (jars.size() == digests.size()
+          && level.compareTo(release.newestLevel()) <= 0
+          && release.version() != release.program().builtVersion()) {
+        programs.put(release.program(), new ReleasedProgram(release.version(), jars));
+      }
+    });
+    return programs;
+  }
+
+  /** Returns the version of one of a program's jars, or empty if it is modified or unknown. */
+  public static Optional<ProgramVersion> versionOf(BundledProgram program, Jar jar) {
+    if (program.jars().contains(jar)) {
+      return Optional.of(program.builtVersion());
+    }
+    return DIGESTS.keySet().stream()
+        .filter(release -> release.program() == program)
+        .filter(release -> jar.sha256().equals(DIGESTS.get(release).get(jar.fileName())))
+        .map(Release::version)
+        .findFirst();
+  }
+}
