@@ -110,7 +110,7 @@ public final class VersionReader {
     List<Jar> jars = new ArrayList<>();
     for (K8sObject map : files.objectsOfKind("ConfigMap")) {
       BundleFiles.stringsAt(map, "binaryData").forEach((name, value) -> {
-        if (ReleasedJars.hasJarNamed(name)) {
+        if (ReleasedJars.mayBeOlderJar(name, value.text())) {
           jars.add(Jar.decode(name, value.text())
               .orElseThrow(
                   () -> BundleFiles.unreadable(value.location(), name + " is not valid Base64")));

@@ -37,8 +37,12 @@ public final class ReleasedJars {
     return digests;
   }
 
-  public static boolean hasJarNamed(String fileName) {
-    return DIGESTS.values().stream().anyMatch(digests -> digests.containsKey(fileName));
+  /** Returns whether a ConfigMap entry may be an older jar, without computing its digest. */
+  public static boolean mayBeOlderJar(String fileName, String base64) {
+    return DIGESTS.keySet().stream()
+        .anyMatch(release -> DIGESTS.get(release).containsKey(fileName)
+            && release.version() != release.program().builtVersion()
+            && !release.program().jar().base64().equals(base64));
   }
 
   /** Returns the complete programs among the jars that are older than the plugin's own. */
