@@ -12,5 +12,5 @@ assert log.contains('deploy is up to date with kafka.yaml')
 assert log.contains('init needs no Secret, because kafka.yaml does not enable tls')
 assert new File(basedir, 'deploy/init/init-statefulset.yaml').isFile()
 assert new File(basedir, 'project/deploy/init/init-statefulset.yaml').isFile()
-assert log =~ /Run: mvn io\.github\.kafkak3s:kafka-k3s-maven-plugin:[^:]+:generate -Dkafka-k3s\.file=\.\.\/kafka\.yaml -Dkafka-k3s\.outputDirectory=other/
+assert log =~ /Run: mvn io\.github\.kafkak3s:kafka-k3s-maven-plugin:[^:]+:generate "-Dkafka-k3s\.file=\.\.\/kafka\.yaml" "-Dkafka-k3s\.outputDirectory=other"/
 assert log.contains('kafka.yaml already exists, and init never overwrites a file')

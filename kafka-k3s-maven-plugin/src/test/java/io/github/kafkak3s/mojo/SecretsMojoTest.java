@@ -135,7 +135,7 @@ class SecretsMojoTest {
     when(session.getUserProperties()).thenReturn(called);
     String message = assertThrows(MojoFailureException.class, secrets::execute).getMessage();
     assertTrue(
-        message.endsWith(" -Dkafka-k3s.newSecrets=true -Dkafka-k3s.secretsDirectory=safe"),
+        message.endsWith(" \"-Dkafka-k3s.newSecrets=true\" \"-Dkafka-k3s.secretsDirectory=safe\""),
         message);
     assertTrue(
         message.startsWith(
