@@ -9,7 +9,9 @@ assert orders.group(1) != billing.group(1)
 // ACLs are enforced, so a missing permission shows up in the module's own tests.
 assert runs[0].count('shop wrote to placed, and to billed: TopicAuthorizationException') == 1
 assert runs[0].count('Kafka did not allow user "shop" to:') == 1
-assert runs[0].contains('writes: [placed, billed]')
+assert runs[0].contains('look up the topic "billed"')
+// With and without an authorizer, only the topic that never existed is reported as missing.
+assert runs[0].findAll(/do not exist:\R  undeclared\R\R/).size() == 2
 assert !new File(basedir, 'orders/target/kafka-k3s/local/users').exists()
 assert runs[0].contains('instead of 6, with replication factors limited to 1')
 assert runs[0].count('Stopped the brokers') == 2

@@ -56,6 +56,7 @@ class BrokersIT {
     client.put("auto.offset.reset", "earliest");
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+      Assertions.assertEquals(List.of(), consumer.partitionsFor("undeclared"));
       consumer.subscribe(List.of("t"));
       long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
       ConsumerRecords<String, String> records = ConsumerRecords.empty();

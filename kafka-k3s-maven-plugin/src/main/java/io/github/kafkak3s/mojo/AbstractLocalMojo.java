@@ -3,6 +3,7 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.tasks.KafkaJarsProvider;
 import io.github.kafkak3s.tasks.StartTask;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import java.io.File;
 import java.util.List;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -58,6 +59,21 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.expectedDenials")
   private List<String> expectedDenials = List.of();
 
+  /**
+   * The file with the topics, users and permissions that only tests need. They are added to the
+   * local brokers, and never to the manifests. The default is {@code kafka-test.yaml} next to
+   * kafka.yaml, if it exists.
+   */
+  @Parameter(property = "kafka-k3s.testFile")
+  private File testFile;
+
+  /**
+   * Whether the brokers only report missing permissions, instead of enforcing them, and create
+   * missing topics. One run then shows all the access that your application and its tests use.
+   */
+  @Parameter(property = "kafka-k3s.local.permissive", defaultValue = "false")
+  private boolean localPermissive;
+
   /** Skips the {@code start}, {@code stop} and {@code run} goals. */
   @Parameter(property = "kafka-k3s.local.skip", defaultValue = "false")
   boolean skipLocal;
@@ -84,6 +100,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   final StartTask createStartTask(MavenModule module) {
+    QuarkusBeanCheck.findWarning(module.project()).ifPresent(module.log()::warn);
     KafkaJarsProvider jars = KafkaJarsResolver.provider(repositorySystem, module, file, null);
     return new StartTask(
         module.log(),
@@ -93,6 +110,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
         localPort,
         localRestart,
         localTimeout,
-        expectedDenials);
+        expectedDenials,
+        testFile,
+        localPermissive);
   }
 }

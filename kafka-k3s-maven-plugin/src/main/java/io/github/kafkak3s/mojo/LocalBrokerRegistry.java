@@ -5,7 +5,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
@@ -64,14 +63,6 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
     }
   }
 
-  /** Returns a check per running cluster, which is true if the cluster has stopped with denials. */
-  static List<BooleanSupplier> denialChecks(Map<Object, Object> context) {
-    return context.values().stream()
-        .filter(BooleanSupplier.class::isInstance)
-        .map(BooleanSupplier.class::cast)
-        .toList();
-  }
-
   /** Stops the brokers of all clusters in the module. Returns whether any were running. */
   static boolean stopAllBrokers(Map<Object, Object> context) {
     List<Object> keys = context.keySet().stream()
@@ -101,14 +92,8 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
           if (arguments != null
               && arguments.length == 1
               && arguments[0] instanceof ExecutionEvent event
-              && isBuildEndOrModuleFailure(event, project)
-              && stopAllBrokers(context)) {
-            String why = event.getType() == ExecutionEvent.Type.SessionEnded
-                ? "the build ended without kafka-k3s:stop"
-                : "the module has failed";
-            module
-                .log()
-                .info("Stopped the brokers of " + project.getArtifactId() + ", because " + why);
+              && isBuildEndOrModuleFailure(event, project)) {
+            stopRemainingBrokers(module, event.getType() == ExecutionEvent.Type.SessionEnded);
           }
           try {
             return delegate == null ? null : method.invoke(delegate, arguments);
@@ -116,6 +101,20 @@ record LocalBrokerRegistry(Map<Object, Object> context, String clusterName) {
             throw e.getCause();
           }
         });
+  }
+
+  private void stopRemainingBrokers(MavenModule module, boolean isBuildEnd) {
+    DenialCheck denials = DenialCheck.ofRunningBrokers(context);
+    if (!stopAllBrokers(context)) {
+      return;
+    }
+    String why = isBuildEnd ? "the build ended without kafka-k3s:stop" : "the module has failed";
+    module
+        .log()
+        .info("Stopped the brokers of " + module.project().getArtifactId() + ", because " + why);
+    if (isBuildEnd) {
+      denials.verifyAtBuildEnd(module);
+    }
   }
 
   private static boolean isBuildEndOrModuleFailure(ExecutionEvent event, MavenProject project) {

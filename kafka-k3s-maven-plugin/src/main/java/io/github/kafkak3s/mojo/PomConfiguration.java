@@ -58,6 +58,14 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return project.getPlugin(pluginKey) != null;
   }
 
+  /** Returns the id of the first execution that runs a goal. */
+  Optional<String> findExecutionOf(String goal) {
+    return plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
+        .filter(each -> each.getGoals().contains(goal))
+        .map(PluginExecution::getId)
+        .findFirst();
+  }
+
   boolean hasExecution(String executionId) {
     return findExecution(executionId).isPresent();
   }

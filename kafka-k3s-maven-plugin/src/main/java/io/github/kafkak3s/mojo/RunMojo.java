@@ -4,16 +4,21 @@ import io.github.kafkak3s.tasks.RunTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
 
 /**
  * Runs the cluster defined in kafka.yaml on your machine until you press Enter or Ctrl-C. Saved
  * changes to topics and users are applied at once, and denied requests are reported. To connect a
  * client, use the files in {@code target/kafka-k3s/run}. Credentials, ports and records are kept
- * until {@code mvn clean}. In a multi-module build, the goal runs in the one module that has a
- * kafka.yaml. It does not require a Maven project if kafka.yaml is in the current directory.
+ * for the next run. In a multi-module build, the goal runs in the one module that has a kafka.yaml.
+ * It does not require a Maven project if kafka.yaml is in the current directory.
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
+  /** Whether to delete the records and offsets of earlier runs. Credentials and ports are kept. */
+  @Parameter(property = "kafka-k3s.local.reset", defaultValue = "false")
+  private boolean localReset;
+
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
     forSingleCluster(RunMojo.class, goal -> goal.skipLocal, RunMojo::runBrokers);
@@ -24,6 +29,6 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module());
-    new RunTask(createStartTask(module()), createCompileStep(module(), null)).run();
+    new RunTask(createStartTask(module()), createCompileStep(module(), null)).run(localReset);
   }
 }

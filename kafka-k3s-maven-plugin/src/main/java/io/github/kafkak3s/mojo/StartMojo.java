@@ -1,6 +1,5 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.KafkaYaml;
@@ -16,9 +15,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Starts the cluster defined in kafka.yaml on your machine, for the module's integration tests. The
- * brokers have the same node IDs, settings and listeners as in production, but use small heaps and
- * listen on free ports. Tests can read the broker addresses from the system property
+ * Starts the cluster defined in kafka.yaml on your machine, for the module's tests. The brokers
+ * have the same node IDs, settings and listeners as in production, but use small heaps and listen
+ * on free ports. Tests can read the broker addresses from the system property
  * {@code kafka-k3s.bootstrapServers} or from the file
  * {@code target/kafka-k3s/local/client.properties}. The brokers are shut down by the {@code stop}
  * goal, or when the module fails or the build ends.
@@ -43,7 +42,10 @@ public final class StartMojo extends AbstractLocalMojo {
   @Parameter(property = "skipTests", defaultValue = "false")
   private boolean skipTests;
 
-  /** Skips this goal when you skip the integration tests with {@code -DskipITs}. */
+  /**
+   * Skips this goal when you skip the integration tests with {@code -DskipITs}, unless the goal is
+   * bound to a phase before {@code test}.
+   */
   @Parameter(property = "skipITs", defaultValue = "false")
   private boolean skipITs;
 
@@ -70,9 +72,8 @@ public final class StartMojo extends AbstractLocalMojo {
     if (isSkipped("start")) {
       return;
     }
-    if (skipITs
-        || mavenTestSkip
-        || skipTests && !FailsafeFlags.ignoresSkipTests(module.project())) {
+    TestRunners runners = new TestRunners(module.project(), module.execution().getLifecyclePhase());
+    if (mavenTestSkip || runners.areSkipped(skipTests, skipITs)) {
       getLog().info("Skipping start: tests are skipped");
       return;
     }
@@ -103,12 +104,11 @@ public final class StartMojo extends AbstractLocalMojo {
       reportClusterOfOtherExecution(module);
       return;
     }
-    StartedCluster brokers =
-        createStartTask(module).start(step, compilation.get(), "local", SavedState.temporary());
+    StartedCluster brokers = createStartTask(module).start(step, compilation.get());
     kept.register(brokers, subject, module);
     Optional<Path> users = brokers.cluster().userConfigDirectory();
     properties.publishConnectionProperties(brokers.cluster().bootstrapServers(), users);
-    warnAboutLostArgLine(module, properties);
+    warnAboutLostArgLine(module, properties, runners);
     getLog()
         .info("Tests can read the bootstrap servers from the system property "
             + properties.bootstrapServersPropertyName()
@@ -117,7 +117,8 @@ public final class StartMojo extends AbstractLocalMojo {
                 : ""));
   }
 
-  private void warnAboutLostArgLine(MavenModule module, TestProperties properties) {
+  private void warnAboutLostArgLine(
+      MavenModule module, TestProperties properties, TestRunners runners) {
     String consequence =
         ", so tests do not get the system property " + properties.bootstrapServersPropertyName()
             + ". Read the address from client.properties instead";
@@ -125,10 +126,12 @@ public final class StartMojo extends AbstractLocalMojo {
       getLog()
           .warn(
               "The argLine on the command line overrides the argLine of this module" + consequence);
-    } else if (FailsafeFlags.overridesArgLine(module.project())) {
-      getLog()
-          .warn("The argLine of maven-failsafe-plugin in the POM does not contain @{argLine}"
-              + consequence);
+    } else {
+      runners
+          .withOverriddenArgLine()
+          .forEach(runner -> getLog()
+              .warn("The argLine of " + runner + " in the POM does not contain @{argLine}"
+                  + consequence));
     }
   }
 

@@ -1,9 +1,7 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.tasks.TaskFailureException;
-import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -20,7 +18,8 @@ public final class StopMojo extends AbstractGoalMojo {
 
   /**
    * Whether to fail the build if the brokers denied a request that is not among the
-   * {@code expectedDenials} of {@code start}. By default, such a request causes a warning.
+   * {@code expectedDenials} of {@code start}. By default, such a request causes a warning. The
+   * setting also applies if the build ends before this goal, as {@code mvn test} can.
    */
   @Parameter(property = "kafka-k3s.failOnDenial", defaultValue = "false")
   private boolean failOnDenial;
@@ -32,17 +31,9 @@ public final class StopMojo extends AbstractGoalMojo {
     }
     @SuppressWarnings("unchecked")
     Map<Object, Object> context = getPluginContext();
-    List<BooleanSupplier> denials = LocalBrokerRegistry.denialChecks(context);
+    DenialCheck denials = DenialCheck.ofRunningBrokers(context);
     boolean wasRunning = LocalBrokerRegistry.stopAllBrokers(context);
     getLog().info(wasRunning ? "Stopped the brokers" : "No brokers are running in this module");
-    if (denials.stream().noneMatch(BooleanSupplier::getAsBoolean)) {
-      return;
-    }
-    String help = "If a test expects a denial, list it in expectedDenials as user:type:name";
-    if (failOnDenial) {
-      throw new TaskFailureException(
-          "The check for denied requests has failed. See the warning above. " + help);
-    }
-    getLog().warn(help + ". To fail the build on other denials, set failOnDenial");
+    denials.verify(failOnDenial, module().log());
   }
 }

@@ -57,7 +57,13 @@ record TestProperties(Properties properties, String cluster) {
       values.putIfAbsent(bootstrapServersPropertyName(), addresses);
       values.put(bootstrapServersPropertyName() + "." + listener, addresses);
     });
-    users.ifPresent(directory -> values.put(usersPropertyName(), directory.toString()));
+    users.ifPresent(directory -> {
+      values.put(usersPropertyName(), directory.toString());
+      // Quarkus expects a comma-separated list of URIs, which a Windows path is not.
+      values.put(
+          usersPropertyName() + "Uri",
+          directory.toUri().toASCIIString().replace(",", "%2C").replaceFirst("/$", ""));
+    });
     StringBuilder arguments =
         new StringBuilder(properties.getProperty(ARG_LINE, "").strip());
     values.forEach((name, value) -> {

@@ -57,7 +57,8 @@ class TestPropertiesTest {
     new TestProperties(properties, "").publishConnectionProperties(Map.of(), Optional.of(users));
     assertEquals(users.toString(), properties.getProperty("kafka-k3s.users"));
     assertEquals(
-        "\"-Dkafka-k3s.users=/my \"'\"'\"best\"'\"'\" shop/users\"",
+        "\"-Dkafka-k3s.users=/my \"'\"'\"best\"'\"'\" shop/users\""
+            + " -Dkafka-k3s.usersUri=file:///my%20%22best%22%20shop/users",
         properties.getProperty("argLine"));
   }
 

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ExtraManifestsTest {
 
   @Test
-  void namesCollidingFilesAfterTheirPaths(@TempDir Path directory) throws IOException {
-    for (String module : List.of("billing", "orders")) {
+  void namesCollidingFilesAfterTheirPathsOnEveryPlatform(@TempDir Path directory)
+      throws IOException {
+    for (String module : List.of("app", "app2", "APP3")) {
       Files.writeString(
           Files.createDirectory(directory.resolve(module)).resolve("app.yaml"),
           "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + module + "}}\n");
@@ -27,10 +28,10 @@ class ExtraManifestsTest {
         spec:
           version: 4.3.1
           nodePools: {shop: {replicas: 1, storage: {size: 10Gi}}}
-          extraManifests: ["*/app.yaml"]
+          extraManifests: ["app*/app.yaml"]
         """);
     assertEquals(
-        Map.of("shop/app.yaml", "billing/app.yaml", "shop/orders-app.yaml", "orders/app.yaml"),
+        Map.of("shop/app.yaml", "app/app.yaml", "shop/app2-app.yaml", "app2/app.yaml"),
         KafkaCompiler.compile(directory, file, new Findings())
             .orElseThrow()
             .extraManifestSources());

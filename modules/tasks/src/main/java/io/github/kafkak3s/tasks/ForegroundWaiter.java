@@ -1,6 +1,8 @@
 package io.github.kafkak3s.tasks;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Keeps a goal running in the foreground until the user stops it. */
@@ -10,28 +12,33 @@ final class ForegroundWaiter {
   /**
    * Prints instructions for stopping the goal, then waits until the user stops it or the task ends.
    *
-   * @return true if the user stopped the goal, false if the task ended by itself
+   * @return the line that the user entered, or empty if the task ended by itself
    */
-  static boolean awaitUserStop(BuildModule module, BooleanSupplier isRunning)
+  static Optional<String> awaitUserStop(BuildModule module, BooleanSupplier isRunning)
       throws TaskExecutionException, InterruptedException {
-    boolean isWatched = module.isInteractive() && System.console() != null;
+    boolean isWatched = hasTerminal(module);
     module
         .log()
         .info(
             isWatched ? "Press Enter or Ctrl-C to stop" : "Running until this process is stopped");
-    while (!(isWatched && isEnterPressed())) {
-      if (!isRunning.getAsBoolean()) {
-        return false;
+    while (isRunning.getAsBoolean()) {
+      String input = isWatched ? readAvailableInput() : "";
+      if (!input.isEmpty()) {
+        return Optional.of(input.strip());
       }
       Thread.sleep(100);
     }
-    return true;
+    return Optional.empty();
   }
 
-  /** Returns whether Enter was pressed, and consumes the line. */
-  private static boolean isEnterPressed() throws TaskExecutionException {
+  static boolean hasTerminal(BuildModule module) {
+    return module.isInteractive() && System.console() != null;
+  }
+
+  /** Returns the entered lines without blocking. */
+  private static String readAvailableInput() throws TaskExecutionException {
     try {
-      return System.in.available() > 0 && System.in.readNBytes(System.in.available()).length > 0;
+      return new String(System.in.readNBytes(System.in.available()), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new TaskExecutionException("Cannot read from the terminal: " + e, e);
     }

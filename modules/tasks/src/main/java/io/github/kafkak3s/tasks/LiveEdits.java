@@ -12,6 +12,7 @@ import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,18 +31,19 @@ final class LiveEdits {
   private final CompileStep step;
   private final StartedCluster started;
   private final Map<String, List<Object>> startupConfig;
-  private Compilation applied;
+  private final File testFile;
+  private LocalCompilation applied;
 
-  LiveEdits(CompileStep step, Compilation compilation, StartedCluster started)
-      throws TaskFailureException {
+  LiveEdits(CompileStep step, File testFile, LocalCompilation compiled, StartedCluster started) {
     this.step = step;
+    this.testFile = testFile;
     this.started = started;
-    this.applied = compilation;
-    this.startupConfig = startupConfigOf(StartTask.requireSingleCluster(step, compilation));
+    this.applied = compiled;
+    this.startupConfig = startupConfigOf(compiled.cluster());
   }
 
   /** Returns the last valid compilation. */
-  Compilation compilation() {
+  LocalCompilation compilation() {
     return applied;
   }
 
@@ -56,15 +58,15 @@ final class LiveEdits {
         runningBundle(),
         step.options());
     try {
-      Compilation compilation = next.compileAndPrintFindings("run").orElseThrow();
-      RunnableCluster cluster = StartTask.requireSingleCluster(next, compilation);
-      printPlan(next, compilation);
-      applied = compilation;
-      if (!startupConfigOf(cluster).equals(startupConfig)) {
+      LocalCompilation compiled =
+          LocalCompilation.of(next, next.compileAndPrintFindings("run").orElseThrow(), testFile);
+      printPlan(next, compiled.compilation());
+      applied = compiled;
+      if (!startupConfigOf(compiled.cluster()).equals(startupConfig)) {
         step.log()
             .warn("The brokers' own configuration has changed. To apply it, restart this goal");
       }
-      started.apply(compilation, cluster.bundle(), TIMEOUT);
+      started.apply(compiled, TIMEOUT);
       step.log().info("Topics and users match " + step.kafkaYamlDisplayPath());
     } catch (TaskFailureException e) {
       step.log().error(e.getMessage());
@@ -83,7 +85,7 @@ final class LiveEdits {
    * Presents the running bundle as committed, so that the compiler requests lower retention limits.
    */
   private CommittedBundles runningBundle() {
-    Bundle bundle = applied.bundles().get(0);
+    Bundle bundle = applied.compilation().bundles().get(0);
     Map<String, Optional<String>> files = new HashMap<>();
     bundle
         .files()

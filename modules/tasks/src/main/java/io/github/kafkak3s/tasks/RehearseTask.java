@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks;
 
+import io.github.kafkak3s.brokers.local.Windows;
 import io.github.kafkak3s.brokers.rehearse.RehearsalSettings;
 import io.github.kafkak3s.brokers.rehearse.Step;
 import io.github.kafkak3s.compiler.Compilation;
@@ -39,6 +40,9 @@ public record RehearseTask(
     Path directory = reportDirectory == null
         ? module.executionDirectory().resolve("rehearsal")
         : module.reportDirectory(reportDirectory, "rehearse.directory", input.manifests() != null);
+    if (Windows.isCurrentSystem()) {
+      module.log().warn(Windows.KAFKA_LIMITATION);
+    }
     new RehearsalSequence(module, jars, heap, settings).rehearseAll(clusters, directory);
   }
 

@@ -18,21 +18,31 @@ public final class RunTask {
   private final CompileStep step;
   private final SavedState saved = SavedState.persistent();
   private final SourceWatcher sources;
-  private Compilation compilation;
+  private LocalCompilation compilation;
   private long pollsWithoutDenial;
 
   public RunTask(StartTask starter, CompileStep step) {
     this.starter = starter;
     this.step = step;
-    this.sources = new SourceWatcher(new SourceFiles(step.paths().base(), step.file()));
+    this.sources = new SourceWatcher(
+        new SourceFiles(step.paths().base(), step.file()),
+        LocalCompilation.locateTestFile(step, starter.testFile()));
   }
 
-  public void run() throws TaskExecutionException, TaskFailureException {
+  /**
+   * Runs the brokers until the user stops them.
+   *
+   * @param reset whether to start with empty disks
+   */
+  public void run(boolean reset) throws TaskExecutionException, TaskFailureException {
     Optional<Compilation> initial = step.compileAndPrintFindings("run");
     if (initial.isEmpty()) {
       return;
     }
-    compilation = initial.get();
+    compilation = starter.prepare(step, initial.get());
+    if (reset) {
+      saved.discardDisks();
+    }
     try {
       while (!runUntilStopped()) {
         // Wait before restarting the brokers, because mvn clean may still be deleting their files.
@@ -46,19 +56,27 @@ public final class RunTask {
   }
 
   /**
-   * Runs the brokers. Returns true if the user stopped them, or false if {@code mvn clean} deleted
-   * their files.
+   * Runs the brokers. Returns true if the user stopped them, or false if the user reset them or
+   * {@code mvn clean} deleted their files.
    */
   private boolean runUntilStopped()
       throws TaskExecutionException, TaskFailureException, InterruptedException {
     try (StartedCluster started = starter.start(step, compilation, DIRECTORY, saved)) {
-      LiveEdits edits = new LiveEdits(step, compilation, started);
+      LiveEdits edits = new LiveEdits(step, starter.testFile(), compilation, started);
       step.log()
-          .info("Watching " + step.kafkaYamlDisplayPath()
-              + " and its team files. Records are kept until mvn clean");
-      boolean isStopped = ForegroundWaiter.awaitUserStop(step.module(), () -> poll(started, edits));
+          .info("Watching " + step.kafkaYamlDisplayPath() + ", its team files and "
+              + compilation.tests().name());
+      if (ForegroundWaiter.hasTerminal(step.module())) {
+        step.log().info("To delete all records and offsets, type r and press Enter");
+      }
+      Optional<String> input =
+          ForegroundWaiter.awaitUserStop(step.module(), () -> poll(started, edits));
       compilation = edits.compilation();
-      return isStopped;
+      if (input.filter("r"::equalsIgnoreCase).isPresent()) {
+        saved.discardDisks();
+        return false;
+      }
+      return input.isPresent();
     }
   }
 

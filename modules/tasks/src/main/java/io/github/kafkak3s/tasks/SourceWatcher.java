@@ -7,15 +7,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Detects saved edits of kafka.yaml and its team files, including added and deleted files. */
+/**
+ * Detects saved edits of kafka.yaml, its team files and the file for tests, including added and
+ * deleted files.
+ */
 final class SourceWatcher {
 
   private final SourceFiles sources;
+  private final Path testFile;
   private Map<Path, Optional<String>> reported;
   private Map<Path, Optional<String>> lastSeen;
 
-  SourceWatcher(SourceFiles sources) {
+  SourceWatcher(SourceFiles sources, Path testFile) {
     this.sources = sources;
+    this.testFile = testFile;
     this.reported = read();
     this.lastSeen = reported;
   }
@@ -37,6 +42,7 @@ final class SourceWatcher {
   private Map<Path, Optional<String>> read() {
     Map<Path, Optional<String>> texts = new HashMap<>();
     sources.paths().forEach(path -> texts.put(path, sources.read(path, new Findings())));
+    texts.put(testFile, sources.read(testFile, new Findings()));
     return texts;
   }
 }

@@ -15,6 +15,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
 import io.github.kafkak3s.operations.denials.ExpectedDenial;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ import java.util.regex.Pattern;
  * @param firstPort the first port, optionally after a host, or null for free ports
  * @param expectedDenials the denials to leave out of reports, in the format of
  *     {@link ExpectedDenial}
+ * @param testFile the file with additions for tests, or null for the default
+ * @param isPermissive whether denials are only reported, and not enforced
  */
 public record StartTask(
     TaskLog log,
@@ -42,18 +45,36 @@ public record StartTask(
     String firstPort,
     boolean restartsExitedBrokers,
     String timeoutSeconds,
-    List<String> expectedDenials) {
+    List<String> expectedDenials,
+    File testFile,
+    boolean isPermissive) {
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
 
+  /** Starts the single cluster of a kafka.yaml with empty disks, for the tests of a build. */
+  public StartedCluster start(CompileStep step, Compilation compilation)
+      throws TaskExecutionException, TaskFailureException {
+    return start(step, prepare(step, compilation), "local", SavedState.temporary());
+  }
+
+  /** Adds the file for tests to a compiled kafka.yaml. */
+  LocalCompilation prepare(CompileStep step, Compilation compilation) throws TaskFailureException {
+    if (compilation.files().values().stream()
+        .anyMatch(file -> file.spec().find(KafkaSpec.TLS).isPresent())) {
+      TestCredentials.preloadInBackground();
+    }
+    warnAboutStaleImageDigest(step, compilation);
+    return LocalCompilation.of(step, compilation, testFile);
+  }
+
   /**
-   * Starts the single cluster compiled from a kafka.yaml and waits until all brokers are ready.
+   * Starts a cluster and waits until all brokers are ready.
    *
    * @param directory the working directory, relative to the plugin's build directory
    * @param saved the credentials, ports and disks to reuse
    */
-  public StartedCluster start(
-      CompileStep step, Compilation compilation, String directory, SavedState saved)
+  StartedCluster start(
+      CompileStep step, LocalCompilation compiled, String directory, SavedState saved)
       throws TaskExecutionException, TaskFailureException {
     if (nodeCount != null && !nodeCount.equals("1")) {
       throw new TaskFailureException("kafka-k3s.local.nodes: \"" + nodeCount
@@ -61,26 +82,26 @@ public record StartTask(
           + " start all Kafka nodes");
     }
     List<ExpectedDenial> expected = parseExpectedDenials(expectedDenials);
-    if (compilation.files().values().stream()
-        .anyMatch(file -> file.spec().find(KafkaSpec.TLS).isPresent())) {
-      TestCredentials.preloadInBackground();
+    RunnableCluster cluster = compiled.cluster();
+    if (!compiled.tests().isEmpty()) {
+      log.info("Adding the topics and permissions of " + compiled.tests().name());
     }
-    RunnableCluster cluster = requireSingleCluster(step, compilation);
-    warnAboutStaleImageDigest(step, compilation);
     LocalSettings settings = new LocalSettings(
         step.module().executionDirectory().resolve(directory),
         LocalSettings.Addressing.OWN_PORTS,
         GoalParameters.parseHeapSize("local.heap", heapSize),
         nodeCount != null,
         parseFixedPorts(firstPort),
-        LocalSettings.Purpose.DEVELOPMENT,
+        isPermissive
+            ? LocalSettings.Purpose.PERMISSIVE_DEVELOPMENT
+            : LocalSettings.Purpose.DEVELOPMENT,
         saved);
     Duration limit = GoalParameters.parseSeconds("local.timeout", timeoutSeconds);
     KafkaJars kafka = jars.resolve(cluster.release(log), log);
     try {
       LocalBrokers brokers = startWithSuitableDisks(cluster, kafka, settings, limit);
       logClientSettings(step, brokers.cluster(), settings.directory());
-      return new StartedCluster(brokers, step, compilation, cluster.bundle(), expected);
+      return new StartedCluster(brokers, step, compiled, expected, isPermissive);
     } catch (LocalException e) {
       TaskFailureException failure = new TaskFailureException(
           "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
@@ -115,7 +136,7 @@ public record StartTask(
     if (saved.isPersistent()) {
       log.info(
           saved.reusesDisks()
-              ? "Reusing the disks of the last run. To start with empty disks, run mvn clean first"
+              ? "Reusing the disks of the last run. To start with empty disks, add -Dkafka-k3s.local.reset"
               : "Starting with empty disks");
     }
     try {
@@ -172,6 +193,9 @@ public record StartTask(
         + (size == 1 ? " pod" : " pods")
         + (isOneForAll ? " instead of " + all + ", with replication factors limited to 1" : ""));
     local.untestedParts().forEach(each -> log.info("Not reproduced locally: " + each));
+    if (isPermissive) {
+      log.warn("Permissions are not enforced, because kafka-k3s.local.permissive is set");
+    }
     if (Windows.isCurrentSystem()) {
       log.warn(Windows.KAFKA_LIMITATION);
     }
@@ -195,18 +219,5 @@ public record StartTask(
         "is not a port or an address, such as 9092 or 172.17.0.1:9092");
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
     return Optional.of(new FixedPorts(host, Integer.parseInt(parts.group(2))));
-  }
-
-  static RunnableCluster requireSingleCluster(CompileStep step, Compilation compilation)
-      throws TaskFailureException {
-    step.requireSingleEnvironment(compilation);
-    List<RunnableCluster> clusters =
-        RunnableCluster.fromCompilation(step, compilation, Optional.empty());
-    if (clusters.size() != 1) {
-      throw new TaskFailureException(step.kafkaYamlDisplayPath() + " has " + clusters.size()
-          + " clusters, but only one can be started: "
-          + String.join(", ", clusters.stream().map(RunnableCluster::name).toList()));
-    }
-    return clusters.get(0);
   }
 }

@@ -2,8 +2,6 @@ package io.github.kafkak3s.tasks;
 
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
-import io.github.kafkak3s.compiler.Compilation;
-import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.operations.denials.ExpectedDenial;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,19 +17,21 @@ public final class StartedCluster implements AutoCloseable, BooleanSupplier {
   private final LocalBrokers brokers;
   private final CompileStep step;
   private final List<ExpectedDenial> expected;
+  private final boolean isPermissive;
   private DenialMonitor denials;
   private boolean hasUnreadLogs;
 
   StartedCluster(
       LocalBrokers brokers,
       CompileStep step,
-      Compilation compilation,
-      ManifestModel bundle,
-      List<ExpectedDenial> expected) {
+      LocalCompilation compiled,
+      List<ExpectedDenial> expected,
+      boolean isPermissive) {
     this.brokers = brokers;
     this.step = step;
     this.expected = expected;
-    this.denials = new DenialMonitor(step, compilation, bundle, cluster(), expected);
+    this.isPermissive = isPermissive;
+    this.denials = new DenialMonitor(step, compiled, cluster(), expected, isPermissive);
   }
 
   public LocalCluster cluster() {
@@ -43,12 +43,12 @@ public final class StartedCluster implements AutoCloseable, BooleanSupplier {
   }
 
   /** Applies edited topics and users, and forgets the denials under the old permissions. */
-  void apply(Compilation compilation, ManifestModel bundle, Duration timeout)
+  void apply(LocalCompilation compiled, Duration timeout)
       throws LocalException, InterruptedException {
     try {
-      brokers.applyTopicsAndUsers(bundle, timeout).forEach(step.log()::debug);
+      brokers.applyTopicsAndUsers(compiled.cluster().bundle(), timeout).forEach(step.log()::debug);
     } finally {
-      denials = new DenialMonitor(step, compilation, bundle, cluster(), expected);
+      denials = new DenialMonitor(step, compiled, cluster(), expected, isPermissive);
     }
   }
 

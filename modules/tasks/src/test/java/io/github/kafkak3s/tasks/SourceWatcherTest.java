@@ -22,7 +22,8 @@ class SourceWatcherTest {
   void reportsAddedEditedAndDeletedFilesOnceTheyAreStable(@TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), "include: [team-*.yaml]\n");
-    SourceWatcher watcher = new SourceWatcher(new SourceFiles(directory, file));
+    SourceWatcher watcher =
+        new SourceWatcher(new SourceFiles(directory, file), directory.resolve("kafka-test.yaml"));
     assertFalse(watcher.poll());
     Path team = Files.writeString(directory.resolve("team-a.yaml"), "a");
     assertReportsOneEdit(watcher);

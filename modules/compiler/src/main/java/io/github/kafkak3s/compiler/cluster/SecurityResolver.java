@@ -261,9 +261,7 @@ final class SecurityResolver {
     reportAclsOnUndeclaredTopics(spec.value(UserSpec.WRITES));
     if (spec.find(UserSpec.GROUPS).isPresent()) {
       addPermissions(permissions, "read", Resource.GROUP, spec.value(UserSpec.GROUPS));
-    } else if (!spec.value(UserSpec.READS).isEmpty()
-        && spec.find(UserSpec.STREAMS).isEmpty()
-        && spec.find(UserSpec.CONNECT).isEmpty()) {
+    } else if (spec.hasDefaultGroup()) {
       permissions.add(new Permission("read", toKebabCase(Resource.GROUP), name));
     }
     checkTopicCreatePermission(name, spec);

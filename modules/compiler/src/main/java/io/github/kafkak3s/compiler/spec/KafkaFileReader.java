@@ -91,6 +91,9 @@ public final class KafkaFileReader {
    */
   public static Optional<List<KafkaFile>> read(
       SourceFiles sources, String text, Findings findings) {
+    if (sources.tests().isPresent()) {
+      return sources.tests().get().extendCluster(findings).map(List::of);
+    }
     String file = sources.nameOf(sources.kafkaYaml());
     int before = findings.errorCount();
     List<YamlNode> documents = YamlReader.readAll(file, text, YamlLimits.KAFKA_YAML, findings);

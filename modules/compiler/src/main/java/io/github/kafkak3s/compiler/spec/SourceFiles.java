@@ -16,10 +16,17 @@ import java.util.Optional;
  * @param base the project directory; source locations are relative to it
  * @param kafkaYaml the path of kafka.yaml
  * @param unsavedTexts the texts to use instead of the content on disk, by path
+ * @param tests the additions for local brokers; if present, only their cluster is read
  */
-public record SourceFiles(Path base, Path kafkaYaml, Map<Path, String> unsavedTexts) {
+public record SourceFiles(
+    Path base, Path kafkaYaml, Map<Path, String> unsavedTexts, Optional<TestFile> tests) {
   public SourceFiles {
     unsavedTexts = Map.copyOf(unsavedTexts);
+  }
+
+  /** Creates an instance without additions for tests. */
+  public SourceFiles(Path base, Path kafkaYaml, Map<Path, String> unsavedTexts) {
+    this(base, kafkaYaml, unsavedTexts, Optional.empty());
   }
 
   /** Creates an instance that reads every file from disk. */

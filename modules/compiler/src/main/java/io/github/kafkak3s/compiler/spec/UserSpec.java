@@ -107,6 +107,14 @@ public final class UserSpec extends SpecSection<UserSpec> {
     super(values);
   }
 
+  /** Returns whether the user may join the group with its own name, without listing it. */
+  public boolean hasDefaultGroup() {
+    return find(GROUPS).isEmpty()
+        && !value(READS).isEmpty()
+        && find(STREAMS).isEmpty()
+        && find(CONNECT).isEmpty();
+  }
+
   /** The optional {@code state} of a user. Without it, the user is created. */
   public enum State {
     /** The user's credentials, ACLs and quotas are deleted. */

@@ -69,6 +69,18 @@ class ReleasedSecretsTest {
     assertSameCaAndKeyUsage(released, renewed);
   }
 
+  @Test
+  void reissuedUserSecretHasTheFileForQuarkus() throws Exception {
+    Path secret = directory.resolve("orders-user-shop.yaml");
+    Files.delete(secret);
+
+    assertEquals(List.of("orders-user-shop"), generateSecrets("{shop: {}}").createdSecrets());
+
+    String quarkus =
+        SecretManifest.readValue(Files.readString(secret), "quarkus.properties").orElseThrow();
+    assertTrue(quarkus.contains("kafka.security.protocol=SSL"), quarkus);
+  }
+
   private SecretDirectory.Result generateSecrets(String users) throws Exception {
     Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}", "authentication: mutual-tls", "users: " + users);

@@ -73,6 +73,16 @@ public record ClientOptions(Map<String, String> javaProperties) {
     return PropertiesText.serialize(options);
   }
 
+  /** Returns the properties file for Quarkus, which adds it to the application's own settings. */
+  public String toQuarkusProperties() {
+    Map<String, String> options = new LinkedHashMap<>();
+    // Escape Quarkus's expression syntax, so that Kafka gets passwords and its own references
+    // intact.
+    javaProperties.forEach(
+        (name, value) -> options.put("kafka." + name, value.replace("$", "\\$")));
+    return PropertiesText.serialize(options);
+  }
+
   /**
    * Returns the JSON config for librdkafka, which the Python, .NET and Node.js clients use. Secrets
    * that the Java client reads from the environment are omitted.
@@ -136,6 +146,7 @@ public record ClientOptions(Map<String, String> javaProperties) {
     files.put("bootstrap" + suffix + ".servers", bootstrapServers());
     files.put("librdkafka" + suffix + ".json", toLibrdkafkaJson());
     files.put("spring" + suffix + ".properties", toSpringProperties());
+    files.put("quarkus" + suffix + ".properties", toQuarkusProperties());
     return files;
   }
 }

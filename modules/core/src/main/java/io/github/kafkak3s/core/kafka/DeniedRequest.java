@@ -76,7 +76,11 @@ public record DeniedRequest(
   /** Returns the narrowest kind of access with which the client can proceed. */
   public Need need() {
     // A client that only inspects a resource does not need to consume or produce.
-    if (Set.of("DescribeGroups", "ConsumerGroupDescribe", "DescribeTransactions")
+    if (Set.of(
+            "DescribeGroups",
+            "ConsumerGroupDescribe",
+            "DescribeTransactions",
+            "DescribeTopicPartitions")
         .contains(api)) {
       return Need.OTHER;
     }
@@ -104,10 +108,25 @@ public record DeniedRequest(
     return switch (api) {
       case "CreateTopics", "DeleteTopics", "Metadata", "ListGroups" ->
         resourceType.equals("Cluster");
-      case "InitProducerId" -> !resourceType.equals("TransactionalId");
+      case "InitProducerId" -> !resourceType.equals("TransactionalId") && !isAboutAnyTopic();
+      // Kafka leaves the topic out of the group's offsets.
+      case "OffsetFetch" -> isAboutTopic();
       case "ListTransactions" -> true;
       default -> false;
     };
+  }
+
+  /**
+   * Returns whether this is a lookup, such as Metadata or FindCoordinator. Consumers, producers and
+   * monitoring tools all start with a lookup, so it does not show which access they need.
+   */
+  public boolean isLookup() {
+    return operation.equals("DESCRIBE") && need() != Need.OTHER;
+  }
+
+  /** Returns whether a producer was rejected because its user may not write to any topic. */
+  public boolean isAboutAnyTopic() {
+    return isAboutTopic() && name.equals("*") && api.equals("InitProducerId");
   }
 
   public boolean isAboutTopic() {

@@ -149,4 +149,11 @@ class ClientOptionsTest {
     others.put("bootstrap.servers", SCRAM_OPTIONS.bootstrapServers());
     assertEquals(SCRAM_OPTIONS.javaProperties(), others);
   }
+
+  @Test
+  void quarkusFilePrefixesKeysAndEscapesExpressions() {
+    String file = new ClientOptions(Map.of("a", "pa$$ ${env:B}")).toQuarkusProperties();
+    assertEquals(
+        Map.of("kafka.a", "pa\\$\\$ \\${env:B}"), PropertiesText.parse(file).toMap());
+  }
 }

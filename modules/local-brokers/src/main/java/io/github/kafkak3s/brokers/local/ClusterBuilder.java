@@ -150,6 +150,10 @@ record ClusterBuilder(
     if (settings.isForDevelopment()) {
       shrinkInternalTopics(servers);
       applyDevelopmentDefaults(servers);
+      for (ServerPropertiesBuilder server : servers) {
+        ClientObservation.apply(
+            server, settings.purpose() == LocalSettings.Purpose.PERMISSIVE_DEVELOPMENT);
+      }
     }
     if (settings.usesPerPodAddresses()) {
       shrinkInternalTopics(servers);

@@ -1,23 +1,41 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.brokers.local.child.TopicObserver;
+import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads denied requests from the logs of running pods. Not thread-safe. */
+/**
+ * Reads denied requests, and requested and created topics, from the logs of running pods. Not
+ * thread-safe.
+ */
 public final class DenialLog {
 
   private static final int CHUNK_BYTES = 1 << 18;
+  private static final Pattern REQUESTED =
+      Pattern.compile(TopicObserver.REQUESTED + "([\\w.-]{1,249})");
+  private static final Pattern CREATED =
+      Pattern.compile(TopicObserver.CREATED + "(\\S+) ([0-9]{1,9})(.*)");
+  private static final Pattern SETTING = Pattern.compile(" ([\\w.]+)%3D(\\S*)");
 
   private final Map<Path, Long> offsets = new LinkedHashMap<>();
+  private final Set<String> requestedTopics = new TreeSet<>();
+  private final Map<String, ClientActivity.TopicSettings> createdTopics = new TreeMap<>();
 
   /** Creates a reader that starts at the current end of each log. */
   public DenialLog(List<Path> logs) {
@@ -36,7 +54,7 @@ public final class DenialLog {
   }
 
   /** Returns the offset after the last line that was read. */
-  private static long read(RandomAccessFile file, long start, Set<DeniedRequest> denied)
+  private long read(RandomAccessFile file, long start, Set<DeniedRequest> denied)
       throws IOException {
     long offset = start;
     long end = file.length();
@@ -53,10 +71,40 @@ public final class DenialLog {
       }
       JsonLog.toText(new String(chunk, 0, length, StandardCharsets.UTF_8))
           .lines()
-          .forEach(line -> DeniedRequest.parse(line).ifPresent(denied::add));
+          .forEach(line ->
+              DeniedRequest.parse(line).ifPresentOrElse(denied::add, () -> readTopicLine(line)));
       // A line that fills a whole chunk is not from the authorizer.
       offset += length == 0 ? CHUNK_BYTES : length;
     }
     return offset;
+  }
+
+  private void readTopicLine(String line) {
+    Matcher requested = REQUESTED.matcher(line);
+    if (requested.matches()) {
+      requestedTopics.add(requested.group(1));
+    }
+    Matcher created = CREATED.matcher(line);
+    if (created.matches()) {
+      Map<String, String> config = new TreeMap<>();
+      SETTING
+          .matcher(created.group(3))
+          .results()
+          .forEach(setting -> config.put(
+              setting.group(1), URLDecoder.decode(setting.group(2), StandardCharsets.UTF_8)));
+      createdTopics.put(
+          created.group(1),
+          new ClientActivity.TopicSettings(Integer.parseInt(created.group(2)), config));
+    }
+  }
+
+  /** Returns the topics that clients were allowed to look up, in all lines read so far. */
+  public Set<String> requestedTopics() {
+    return Collections.unmodifiableSet(requestedTopics);
+  }
+
+  /** Returns the created topics by name, in all lines read so far. */
+  public Map<String, ClientActivity.TopicSettings> createdTopics() {
+    return Collections.unmodifiableMap(createdTopics);
   }
 }

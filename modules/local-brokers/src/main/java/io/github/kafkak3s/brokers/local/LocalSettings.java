@@ -50,11 +50,13 @@ public record LocalSettings(
     /** Pods start as in Kubernetes, with a separate format step and the readiness agent. */
     SIMULATION,
     /** Pods start as fast as possible, each in a single JVM that can also run the provisioner. */
-    DEVELOPMENT
+    DEVELOPMENT,
+    /** As {@link #DEVELOPMENT}, but denials are only logged, and missing topics are created. */
+    PERMISSIVE_DEVELOPMENT
   }
 
   boolean isForDevelopment() {
-    return purpose == Purpose.DEVELOPMENT;
+    return purpose != Purpose.SIMULATION;
   }
 
   /** How Kafka nodes are addressed when they share one machine. */

@@ -29,6 +29,7 @@ public final class SavedState {
   private final Map<String, String> values = new TreeMap<>();
   private Path directory;
   private boolean reusesDisks;
+  private boolean shouldDiscardDisks;
 
   private SavedState(boolean isPersistent) {
     this.isPersistent = isPersistent;
@@ -62,8 +63,9 @@ public final class SavedState {
     if (values.isEmpty() && Files.isRegularFile(file)) {
       values.putAll(readIfIntact(file));
     }
-    if (!layout.equals(values.put(LAYOUT_KEY, layout))) {
+    if (!layout.equals(values.put(LAYOUT_KEY, layout)) || shouldDiscardDisks) {
       RunDirectory.deleteRecursively(directory.resolve(DISKS));
+      shouldDiscardDisks = false;
     }
     reusesDisks = Files.isDirectory(directory.resolve(DISKS));
   }
@@ -117,6 +119,6 @@ public final class SavedState {
 
   /** Makes the next cluster that uses this object start with empty disks. */
   public void discardDisks() {
-    values.remove(LAYOUT_KEY);
+    shouldDiscardDisks = true;
   }
 }

@@ -2,12 +2,16 @@ package io.github.kafkak3s.brokers.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.brokers.local.child.TopicObserver;
+import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,5 +38,22 @@ class DenialLogTest {
         List.of("c", "d"),
         appendAndRead(log, file, line("c").repeat(5_000) + "x".repeat(600_000) + "\n" + line("d")));
     assertEquals(List.of(), appendAndRead(log, file, ""));
+  }
+
+  @Test
+  void readsRequestedAndCreatedTopics(@TempDir Path directory) throws IOException {
+    Path file = Files.createFile(directory.resolve("kafka.log"));
+    DenialLog log = new DenialLog(List.of(file));
+    appendAndRead(
+        log,
+        file,
+        TopicObserver.REQUESTED + "orders\r\n" + TopicObserver.CREATED
+            + "stock 3 cleanup.policy%3Dcompact%2Cdelete\n");
+    assertEquals(Set.of("orders"), log.requestedTopics());
+    assertEquals(
+        Map.of(
+            "stock",
+            new ClientActivity.TopicSettings(3, Map.of("cleanup.policy", "compact,delete"))),
+        log.createdTopics());
   }
 }

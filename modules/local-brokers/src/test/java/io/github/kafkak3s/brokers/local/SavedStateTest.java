@@ -48,6 +48,15 @@ class SavedStateTest {
   }
 
   @Test
+  void resetBeforeTheStartKeepsCredentialsButNotDisks() throws Exception {
+    SavedState next = SavedState.persistent();
+    next.discardDisks();
+    next.open(directory, "one node");
+    assertEquals(Optional.of("secret"), next.get("password.shop"));
+    assertFalse(next.reusesDisks() || Files.exists(disk));
+  }
+
+  @Test
   void otherLayoutKeepsCredentialsButNotDisks() throws Exception {
     assertEquals(Optional.of("secret"), open("three nodes").get("password.shop"));
     assertFalse(Files.exists(disk));

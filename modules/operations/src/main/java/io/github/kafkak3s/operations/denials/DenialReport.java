@@ -2,16 +2,18 @@ package io.github.kafkak3s.operations.denials;
 
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
-import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.core.kafka.DeniedRequest.Need;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,8 +26,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lists denied requests per user, with the narrowest edits that would allow them. */
+/**
+ * Lists denied requests per user, and missing topics, with the narrowest edits that would help. It
+ * suggests only access that a client has requested.
+ */
 public final class DenialReport {
 
   private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9._-]{1,249}");
@@ -34,77 +40,168 @@ public final class DenialReport {
   private static final Pattern PRODUCER_NUMBER = Pattern.compile("(?<=[._-])[0-9]+$");
   private static final Pattern STREAMS_TOPIC = Pattern.compile(".+-.+-(changelog|repartition)");
 
-  private final KafkaFile file;
+  private static final String PERMISSIVE_HELP =
+      "To see the exact access in one run, repeat it with -Dkafka-k3s.local.permissive. The local brokers then report these requests without rejecting them.";
+
+  private final TestFile tests;
+  private final ClientActivity activity;
+  private final boolean isPermissive;
   private final StateFile state;
-  private final Collection<DeniedRequest> requests;
+
   private final SuggestedEdits edits;
   private final Map<String, Set<String>> actionsByUser = new TreeMap<>();
   private final Map<String, Set<String>> helpByUser = new TreeMap<>();
+  private final List<String> missingTopicLines = new ArrayList<>();
 
   /**
    * Analyzes requests.
    *
-   * @param state the provisioner's state file that was compiled from {@code file}
+   * @param state the provisioner's state file of the local brokers
+   * @param isPermissive whether the clients could proceed after each denial
    */
-  public DenialReport(KafkaFile file, StateFile state, Collection<DeniedRequest> requests) {
-    this.file = file;
+  public DenialReport(
+      TestFile tests, StateFile state, ClientActivity activity, boolean isPermissive) {
+    this.tests = tests;
     this.state = state;
-    this.requests = requests;
-    this.edits = new SuggestedEdits(file);
-    requests.stream()
-        .sorted(Comparator.comparing(DeniedRequest::name))
+    this.activity = activity;
+    this.isPermissive = isPermissive;
+    this.edits = new SuggestedEdits(tests);
+    activity.denials().stream()
+        .sorted(Comparator.comparing(DeniedRequest::name).thenComparing(DeniedRequest::operation))
         .filter(request -> !isImplied(request))
         .forEach(this::add);
+    activity.missingTopics().stream()
+        .sorted()
+        .filter(topic -> requestsAbout(topic).findAny().isEmpty())
+        .forEach(this::addMissingTopic);
   }
 
-  /** Returns whether another request about the same topic shows better what the client needs. */
+  /** Returns whether another request shows better what the client needs. */
   private boolean isImplied(DeniedRequest request) {
-    if (isTopicCreation(request)) {
-      return hasRequestForSameTopic(request, Need.READ_OR_WRITE);
+    Stream<DeniedRequest> others = activity.denials().stream()
+        .filter(other -> other.user().equals(request.user())
+            && other.resourceType().equals(request.resourceType())
+            && !other.isAboutAnyTopic());
+    if (request.isAboutAnyTopic()) {
+      return others.anyMatch(other -> other.need() == Need.WRITE);
     }
-    return request.need() == Need.READ_OR_WRITE
-        && (hasRequestForSameTopic(request, Need.READ)
-            || hasRequestForSameTopic(request, Need.WRITE));
+    Stream<String> operations =
+        others.filter(other -> other.name().equals(request.name())).map(DeniedRequest::operation);
+    if (isTopicCreation(request) && isCreatedAutomatically(request.name())) {
+      return operations.anyMatch(operation -> !operation.equals("CREATE"));
+    }
+    return request.operation().equals("DESCRIBE")
+        && !request.isExplicit()
+        && operations.anyMatch(Set.of("READ", "WRITE")::contains);
   }
 
-  private boolean hasRequestForSameTopic(DeniedRequest request, Need need) {
-    return requests.stream()
-        .anyMatch(other -> other.name().equals(request.name())
-            && other.user().equals(request.user())
-            && other.need() == need);
+  private Stream<DeniedRequest> requestsAbout(String topic) {
+    return activity.denials().stream()
+        .filter(request -> request.isAboutTopic() && request.name().equals(topic));
   }
 
   private static boolean isTopicCreation(DeniedRequest request) {
     return request.isAboutTopic() && request.operation().equals("CREATE");
   }
 
+  private boolean isCreatedAutomatically(String topic) {
+    return requestsAbout(topic)
+        .anyMatch(request -> isTopicCreation(request) && request.api().equals("Metadata"));
+  }
+
   private void add(DeniedRequest request) {
     String pattern = stablePattern(request);
+    Set<String> actions = actionsByUser.computeIfAbsent(request.user(), user -> new TreeSet<>());
+    if (request.isAboutAnyTopic()) {
+      actions.add("start a producer");
+      help(
+          request,
+          "the user may not write to any topic, so its producers fail with ClusterAuthorizationException. List their topics under writes");
+      return;
+    }
     boolean isUndeclared =
         request.isAboutTopic() && !state.has(StateLine.Kind.TOPIC, request.name());
-    actionsByUser
-        .computeIfAbsent(request.user(), user -> new TreeSet<>())
-        .add(request.withName(pattern.equals("*") ? request.name() : pattern).action()
-            + (isUndeclared ? ", which is not declared" : ""));
-    Optional<String> obstacle =
-        findObstacle(request, pattern).or(() -> findTopicObstacle(request, pattern));
+    actions.add(describe(request.withName(pattern.equals("*") ? request.name() : pattern))
+        + (isUndeclared ? ", which is not declared" : ""));
+    Optional<String> obstacle = findObstacle(request, pattern).or(() -> findTopicObstacle(request));
     if (obstacle.isPresent()) {
       help(request, obstacle.get());
       return;
     }
-    if (isUndeclared) {
-      edits.declareTopic(request.user(), request.name());
-      state.lines(StateLine.Kind.TOPIC).stream()
-          .map(StateLine::name)
-          .filter(topic -> NearestName.differsByOneEdit(request.name(), topic))
-          .findFirst()
-          .ifPresent(topic -> help(
-              request,
-              "check that \"%s\" is not a misspelling of \"%s\"".formatted(request.name(), topic)));
+    if (hasRandomTopicName(request)) {
+      help(
+          request,
+          "\"%s\" differs in each run, so it cannot be declared. Create the topic in the test, and grant access to the prefix in %s"
+              .formatted(pattern, tests.name()));
+    } else if (isUndeclared) {
+      declareTopic(request);
     }
-    if (!isTopicCreation(request)) {
+    if (!isTopicCreation(request) || hasRandomTopicName(request)) {
       grant(request, pattern);
     }
+  }
+
+  private static String describe(DeniedRequest request) {
+    if (request.isLookup()) {
+      return "look up the %s \"%s\"".formatted(request.yamlResource(), request.name());
+    }
+    return isTopicCreation(request)
+        ? "create the topic \"" + request.name() + "\""
+        : request.action();
+  }
+
+  private static boolean hasRandomTopicName(DeniedRequest request) {
+    return request.isAboutTopic() && RANDOM_SUFFIX.matcher(request.name()).find();
+  }
+
+  private void declareTopic(DeniedRequest request) {
+    String topic = request.name();
+    findMisspelling(topic).ifPresent(text -> help(request, text));
+    boolean isAutomatic = isCreatedAutomatically(topic);
+    boolean isCreationDenied = requestsAbout(topic).anyMatch(DenialReport::isTopicCreation);
+    Optional<ClientActivity.TopicSettings> settings =
+        Optional.ofNullable(activity.createdTopics().get(topic)).filter(each -> !isAutomatic);
+    if (isCreationDenied && !isAutomatic && settings.isEmpty()) {
+      help(
+          request,
+          "declare \"%s\" with the partitions and config, such as cleanup.policy, of the code that creates it. Kafka does not log them"
+              .formatted(topic));
+      return;
+    }
+    if (findProductionUser(request).isPresent()) {
+      edits.declareTopic(Optional.of(request.user()), topic, settings);
+    }
+    // A test that creates the topic as the super user would fail if the topic already existed.
+    if (isCreationDenied || settings.isEmpty()) {
+      edits.declareTestTopic(topic, settings);
+    }
+  }
+
+  private void addMissingTopic(String topic) {
+    missingTopicLines.add("  " + topic);
+    if (state.has(StateLine.Kind.TOPIC, topic)) {
+      missingTopicLines.add("  help: " + absentTopicHelp(topic));
+    } else if (RANDOM_SUFFIX.matcher(topic).find()) {
+      missingTopicLines.add(
+          "  help: the name differs in each run, so create the topic in the test");
+    } else {
+      findMisspelling(topic).ifPresent(text -> missingTopicLines.add("  help: " + text));
+      edits.declareTopic(Optional.empty(), topic, Optional.empty());
+      edits.declareTestTopic(topic, Optional.empty());
+    }
+  }
+
+  private Optional<String> findMisspelling(String name) {
+    return state.lines(StateLine.Kind.TOPIC).stream()
+        .map(StateLine::name)
+        .filter(topic -> NearestName.differsByOneEdit(name, topic))
+        .findFirst()
+        .map(topic -> "check that \"%s\" is not a misspelling of \"%s\"".formatted(name, topic));
+  }
+
+  private static String absentTopicHelp(String topic) {
+    return "\"%s\" has \"state: absent\". Remove that field, or stop using the topic"
+        .formatted(topic);
   }
 
   /** Replaces the part of a name that differs in each run with {@code *}. */
@@ -137,7 +234,7 @@ public final class DenialReport {
     return Optional.empty();
   }
 
-  private Optional<String> findTopicObstacle(DeniedRequest request, String pattern) {
+  private Optional<String> findTopicObstacle(DeniedRequest request) {
     if (!request.isAboutTopic()) {
       return Optional.empty();
     }
@@ -149,16 +246,15 @@ public final class DenialReport {
             "for the internal topics of Kafka Streams, set users.%s.streams to the application.id"
                 .formatted(request.user()));
       }
-      if (topic.startsWith("__") || !pattern.equals(topic)) {
+      if (topic.startsWith("__")) {
         return Optional.of(
             "\"%s\" cannot be declared. Use a declared topic, or set up the test as the super user"
-                .formatted(pattern));
+                .formatted(topic));
       }
       return Optional.empty();
     }
     if (declared.get().isAbsent()) {
-      return Optional.of("\"%s\" has \"state: absent\". Remove that field, or stop using the topic"
-          .formatted(topic));
+      return Optional.of(absentTopicHelp(topic));
     }
     return switch (request.api()) {
       case "CreateTopics" ->
@@ -176,47 +272,45 @@ public final class DenialReport {
   }
 
   private void grant(DeniedRequest request, String pattern) {
-    switch (request.need()) {
-      case GROUP -> {
-        // A list of groups replaces the default, which is the group with the user's name.
-        if (!hasField(request, "groups")
-            && hasField(request, "reads")
-            && !hasField(request, "streams")
-            && !hasField(request, "connect")) {
-          addToList(request, Need.GROUP, "read", request.user());
-        }
-        addToList(request, Need.GROUP, "read", pattern);
-      }
-      case TRANSACTION, WRITE -> addToList(request, request.need(), "write", pattern);
-      case READ -> addToList(request, Need.READ, "read", pattern);
-      case READ_OR_WRITE -> grantReadOrWrite(request);
-      case OTHER -> grantAcl(request, pattern);
+    if (request.isLookup() && !isPermissive) {
+      help(request, lookupHelp(request));
+      return;
+    }
+    if (request.isLookup() || request.need() == Need.OTHER) {
+      grantAcl(request, pattern);
+      return;
+    }
+    String field = request.need().fields().get(0);
+    // A list of groups replaces the default, which is the group with the user's name.
+    if (request.need() == Need.GROUP
+        && findProductionUser(request).filter(UserSpec::hasDefaultGroup).isPresent()) {
+      edits.grant(request.user(), field, request.user(), permission(request, request.user()));
+    }
+    addToList(request, field, pattern, pattern);
+  }
+
+  private static String lookupHelp(DeniedRequest request) {
+    String purposes = request.isAboutTopic() ? "reads, writes" : "uses";
+    return "the log does not show whether the client %s or only describes a %s that it looks up. Add the name to %s, or add {operations: [describe], resource: %s, name: <name>} to acls"
+        .formatted(
+            purposes,
+            request.yamlResource(),
+            String.join(" or ", request.need().fields()),
+            request.yamlResource());
+  }
+
+  private void addToList(DeniedRequest request, String field, Object item, String pattern) {
+    edits.grantToTests(request.user(), field, item);
+    boolean isTestTopic =
+        request.isAboutTopic() && tests.spec().at("topics", request.name()) != null;
+    if (findProductionUser(request).isPresent() && !isTestTopic && !hasRandomTopicName(request)) {
+      edits.grant(request.user(), field, item, permission(request, pattern));
     }
   }
 
-  private void grantReadOrWrite(DeniedRequest request) {
-    boolean consumes = hasField(request, "reads")
-        || requests.stream()
-            .anyMatch(other -> other.user().equals(request.user()) && other.need() == Need.GROUP);
-    if (consumes) {
-      addToList(request, Need.READ, "read", request.name());
-    } else {
-      addToList(request, Need.WRITE, "write", request.name());
-    }
-    help(
-        request,
-        "Kafka does not log whether \"access\" is for reading or writing. "
-            + (consumes
-                ? "List a topic under writes if the user produces to it"
-                : "List a topic under reads if the user consumes it"));
-  }
-
-  private void addToList(DeniedRequest request, Need need, String operation, String pattern) {
-    edits.grant(
-        request.user(),
-        need.fields().get(0),
-        pattern,
-        new User.Permission(false, operation, request.yamlResource(), pattern, "*"));
+  private static User.Permission permission(DeniedRequest request, String pattern) {
+    return new User.Permission(
+        false, request.yamlOperation(), request.yamlResource(), pattern, "*");
   }
 
   private void grantAcl(DeniedRequest request, String pattern) {
@@ -235,15 +329,12 @@ public final class DenialReport {
     if (!isCluster) {
       acl.put("name", pattern);
     }
-    edits.grant(
-        request.user(),
-        UserSpec.ACLS.name(),
-        acl,
-        new User.Permission(false, request.yamlOperation(), request.yamlResource(), pattern, "*"));
+    addToList(request, UserSpec.ACLS.name(), acl, pattern);
   }
 
-  private boolean hasField(DeniedRequest request, String field) {
-    return file.tree().at("spec", "users", request.user(), field) != null;
+  private Optional<UserSpec> findProductionUser(DeniedRequest request) {
+    return Optional.ofNullable(tests.cluster().spec().value(KafkaSpec.USERS).get(request.user()))
+        .map(Located::value);
   }
 
   private void help(DeniedRequest request, String text) {
@@ -251,26 +342,45 @@ public final class DenialReport {
   }
 
   /**
-   * Returns the report as multi-line text.
+   * Returns the report as multi-line text, which is blank if there is nothing to report.
    *
    * @param displayPath converts the name of a source file to the path to print
    */
   public String format(UnaryOperator<String> displayPath) {
     List<String> lines = new ArrayList<>();
     actionsByUser.forEach((user, actions) -> {
-      lines.add("Kafka did not allow user \"" + user + "\" to:");
+      lines.add(
+          "Kafka %s not allow user \"%s\" to:".formatted(isPermissive ? "would" : "did", user));
       actions.forEach(action -> lines.add("  " + action));
       helpByUser.getOrDefault(user, Set.of()).forEach(help -> lines.add("  help: " + help));
     });
+    if (!actionsByUser.isEmpty() && !isPermissive) {
+      lines.add(PERMISSIVE_HELP);
+    }
+    if (!missingTopicLines.isEmpty()) {
+      lines.add("Clients requested topics that are not in spec.topics, and do not exist:");
+      lines.addAll(missingTopicLines);
+    }
     Map<String, String> fragments = edits.toYaml();
     if (!fragments.isEmpty()) {
-      lines.add(
-          "If the application needs this access, merge these lines into your files. Each list replaces the current list.");
+      lines.addAll(
+          List.of(
+              "",
+              "For the items that the application needs in production, merge these lines into your files. Each list replaces the current list."));
+      fragments.forEach((name, yaml) -> addFragment(lines, displayPath.apply(name), yaml));
     }
-    fragments.forEach((name, yaml) -> {
-      lines.addAll(List.of("", "# " + displayPath.apply(name)));
-      lines.addAll(yaml.lines().toList());
-    });
+    if (!edits.toTestYaml().isEmpty()) {
+      lines.addAll(
+          List.of(
+              "",
+              "For the items that only tests need, merge these lines into the following file. It applies only to local brokers."));
+      addFragment(lines, displayPath.apply(tests.name()), edits.toTestYaml());
+    }
     return lines.stream().map(Texts::escapeInvisible).collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private static void addFragment(List<String> lines, String path, String yaml) {
+    lines.addAll(List.of("", "# " + path));
+    lines.addAll(yaml.lines().toList());
   }
 }

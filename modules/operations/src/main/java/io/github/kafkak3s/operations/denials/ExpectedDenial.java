@@ -28,6 +28,9 @@ public record ExpectedDenial(String user, String resource, String pattern) {
     boolean matchesName = pattern.endsWith("*")
         ? request.name().startsWith(pattern.substring(0, pattern.length() - 1))
         : request.name().equals(pattern);
-    return matchesName && user.equals(request.user()) && resource.equals(request.yamlResource());
+    // A producer without any write access is rejected before it names its topic.
+    return (matchesName || request.isAboutAnyTopic())
+        && user.equals(request.user())
+        && resource.equals(request.yamlResource());
   }
 }

@@ -5,7 +5,9 @@ import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
@@ -18,27 +20,65 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Collects additions to kafka.yaml and the team files, as one YAML fragment per file. */
+/**
+ * Collects additions as one YAML fragment per file. Each addition is offered for kafka.yaml or a
+ * team file, and for the file for tests.
+ */
 final class SuggestedEdits {
 
   private static final int MAX_LINE_LENGTH = 160;
+  private static final String UNKNOWN_SETTINGS =
+      "{}  # if the topic must be compacted, add config: {cleanup.policy: compact}";
 
   /** A key of a fragment, with either a value or nested keys. */
   private static final class Key {
     private final Map<String, Key> children = new LinkedHashMap<>();
     private final Set<Object> items = new LinkedHashSet<>();
+    private String mapValue = "{}";
   }
 
   private final KafkaFile file;
+  private final TestFile tests;
+  private final Key testFragment = new Key();
   private final Map<String, Key> fragments = new TreeMap<>();
 
-  SuggestedEdits(KafkaFile file) {
-    this.file = file;
+  SuggestedEdits(TestFile tests) {
+    this.file = tests.cluster();
+    this.tests = tests;
+  }
+
+  /** Declares a topic in the file for tests. */
+  void declareTestTopic(String topic, Optional<ClientActivity.TopicSettings> settings) {
+    key(testFragment, List.of("spec:", "topics:", keyLine(topic))).mapValue =
+        settings.map(SuggestedEdits::topicValue).orElse("{}");
+  }
+
+  /** Adds an item to a list of a user in the file for tests. */
+  void grantToTests(String user, String field, Object item) {
+    Set<Object> items =
+        key(testFragment, List.of("spec:", "users:", keyLine(user), keyLine(field))).items;
+    tests
+        .spec()
+        .itemsAt("users", user, field)
+        .forEach(each -> items.add(YamlTrees.toOrderedTree(each)));
+    items.add(item);
+  }
+
+  private static String topicValue(ClientActivity.TopicSettings settings) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("partitions", settings.partitions());
+    if (!settings.config().isEmpty()) {
+      fields.put("config", settings.config());
+    }
+    return CommentedYamlWriter.toFlowStyle(fields);
   }
 
   /** Declares a topic next to its user, or in the file of the team whose prefix it has. */
-  void declareTopic(String user, String topic) {
-    String userFile = file.tree().keyLocationOf("spec", "users", user).file();
+  void declareTopic(
+      Optional<String> user, String topic, Optional<ClientActivity.TopicSettings> settings) {
+    String userFile = user.map(
+            name -> file.tree().keyLocationOf("spec", "users", name).file())
+        .orElse(file.tree().file());
     Optional<TeamFile> blocked =
         teamOf(userFile).filter(team -> !TeamLimits.mayDeclareTopic(file, team.include(), topic));
     Optional<TeamFile> owner = file.teamFiles().stream()
@@ -47,7 +87,8 @@ final class SuggestedEdits {
         .findFirst();
     List<String> path = List.of("spec:", "topics:", keyLine(topic));
     if (fragments.values().stream().noneMatch(fragment -> contains(fragment, path))) {
-      key(owner.map(TeamFile::name).orElse(userFile), path);
+      key(owner.map(TeamFile::name).orElse(userFile), path).mapValue =
+          settings.map(SuggestedEdits::topicValue).orElse(UNKNOWN_SETTINGS);
       if (owner.isEmpty()) {
         blocked.ifPresent(team -> allow(team, IncludeSpec.Allow.TOPICS.name(), topic));
       }
@@ -114,7 +155,11 @@ final class SuggestedEdits {
   }
 
   private Key key(String fileName, List<String> path) {
-    Key key = fragments.computeIfAbsent(fileName, name -> new Key());
+    return key(fragments.computeIfAbsent(fileName, name -> new Key()), path);
+  }
+
+  private static Key key(Key root, List<String> path) {
+    Key key = root;
     for (String line : path) {
       key = child(key, line);
     }
@@ -131,11 +176,19 @@ final class SuggestedEdits {
             || contains(key.children.get(path.get(0)), path.subList(1, path.size())));
   }
 
-  /** Returns the fragments by file name. A list in a fragment includes its current items. */
+  /**
+   * Returns the fragments for production by file name. A list in a fragment includes its current
+   * items.
+   */
   Map<String, String> toYaml() {
     Map<String, String> texts = new TreeMap<>();
     fragments.forEach((name, root) -> texts.put(name, render(root)));
     return texts;
+  }
+
+  /** Returns the fragment of the file for tests, which is empty without additions. */
+  String toTestYaml() {
+    return render(testFragment);
   }
 
   private static String render(Key parent) {
@@ -149,7 +202,7 @@ final class SuggestedEdits {
       return "\n" + render(key).indent(2);
     }
     if (key.items.isEmpty()) {
-      return " {}\n";
+      return " " + key.mapValue + "\n";
     }
     String list = CommentedYamlWriter.toFlowStyle(List.copyOf(key.items));
     if (list.length() <= MAX_LINE_LENGTH) {

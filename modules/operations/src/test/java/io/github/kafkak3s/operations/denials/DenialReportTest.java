@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.BundleFiles;
+import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,15 +69,25 @@ class DenialReportTest {
   }
 
   private String report(DeniedRequest... requests) {
+    return report(new ClientActivity(Set.of(requests), Set.of(), Map.of()), false);
+  }
+
+  private String report(ClientActivity activity, boolean isPermissive) {
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(
             directory, directory.resolve("kafka.yaml"), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     Bundle bundle = compilation.bundles().get(0);
     return new DenialReport(
-            compilation.files().get(bundle.directory()),
+            TestFile.parse(
+                    "kafka-test.yaml",
+                    "spec: {users: {shop: {groups: [probe]}}}",
+                    compilation.files().get(bundle.directory()),
+                    findings)
+                .orElseThrow(),
             BundleFiles.of(bundle).desiredState(),
-            List.of(requests))
+            activity,
+            isPermissive)
         .format(name -> name);
   }
 
@@ -88,7 +102,7 @@ class DenialReportTest {
         # billing.yaml
         spec:
           topics:
-            placed-dlt: {}
+            placed-dlt: {}  # if the topic must be compacted, add config: {cleanup.policy: compact}
           users:
             billing:
               reads: [placed, placed-dlt]
@@ -104,18 +118,20 @@ class DenialReportTest {
         """,
         report(
             denied("billing DESCRIBE Topic placed-dlt Metadata"),
-            denied("billing CREATE Topic placed-dlt CreateTopics"),
-            denied("billing DESCRIBE Group retries FindCoordinator")));
+            denied("billing READ Topic placed-dlt Fetch"),
+            denied("billing READ Group retries JoinGroup")));
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       CN=billing WRITE Topic placed Produce | writes: [placed]
       shop READ Topic placed Fetch | reads: [placed]
-      shop DESCRIBE Topic paid Metadata | writes: [placed, paid]
+      shop WRITE Topic paid Produce | writes: [placed, paid]
+      shop DESCRIBE Topic paid DescribeTopicPartitions | {operations: [describe], resource: topic, name: paid}
+      shop READ Group audit JoinGroup | groups: [probe, audit]
       shop DESCRIBE Topic plaxed Metadata | misspelling of "placed"
       shop DESCRIBE Topic billing.paid Metadata | billing.yaml
-      shop DESCRIBE TransactionalId tx-0 FindCoordinator | tx-*
+      shop WRITE TransactionalId tx-0 InitProducerId | tx-*
       shop WRITE TransactionalId tx-0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90-0 InitProducerId | tx-*
       shop DESCRIBE_CONFIGS Topic placed DescribeConfigs | {operations: [describe-configs], resource: topic, name: placed}
       shop DELETE Group audit DeleteGroups | {operations: [delete], resource: group, name: audit}
@@ -138,6 +154,11 @@ class DenialReportTest {
       shop DESCRIBE Group 0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90 FindCoordinator | fixed text
       shop DESCRIBE Group a* FindCoordinator | fixed text
       shop ALTER Cluster kafka-cluster CreateAcls | super user
+      billing DESCRIBE Topic placed Metadata | whether the client reads, writes or only describes
+      shop DESCRIBE Group audit FindCoordinator | {operations: [describe], resource: group
+      shop DESCRIBE TransactionalId tx FindCoordinator | kafka-k3s.local.permissive
+      billing WRITE Topic * InitProducerId | may not write to any topic
+      shop CREATE Topic stock CreateTopics | cleanup.policy
       guest READ Topic placed Fetch | declare users.guest
       """)
   void suggestsNoPermissionIfItWouldBeWrongOrTooWide(String request, String expected) {
@@ -164,6 +185,9 @@ class DenialReportTest {
 
   @Test
   void recognizesProbes() {
+    assertTrue(denied("shop DESCRIBE Topic paid OffsetFetch").isHarmless());
+    assertFalse(denied("shop DESCRIBE Group audit OffsetFetch").isHarmless());
+    assertFalse(denied("shop WRITE Topic * InitProducerId").isHarmless());
     assertTrue(denied("shop CREATE Cluster kafka-cluster CreateTopics").isHarmless());
     assertTrue(denied("shop DESCRIBE Cluster kafka-cluster ListGroups").isHarmless());
     assertFalse(denied("shop CREATE Topic paid CreateTopics").isHarmless());
@@ -174,11 +198,48 @@ class DenialReportTest {
   void expectedDenialMatchesOnlyItsUserTypeAndName() {
     ExpectedDenial expected = ExpectedDenial.parse("shop:topic:pla*").orElseThrow();
     assertTrue(expected.matches(denied("shop READ Topic placed Fetch")));
+    assertTrue(expected.matches(denied("shop WRITE Topic * InitProducerId")));
     assertFalse(expected.matches(denied("billing READ Topic placed Fetch")));
     assertFalse(expected.matches(denied("shop READ Group placed JoinGroup")));
     assertFalse(expected.matches(denied("shop READ Topic paid Fetch")));
     for (String invalid : List.of("", "shop", "shop:topics:a", "shop:topic:", "shop:topic:*a")) {
       assertEquals(Optional.empty(), ExpectedDenial.parse(invalid), invalid);
     }
+  }
+
+  @Test
+  void permissiveRunSuggestsOnlyTheAccessAndSettingsThatWereUsed() {
+    Set<DeniedRequest> denials = Set.of(
+        denied("shop DESCRIBE Group audit FindCoordinator"),
+        denied("shop DESCRIBE Topic stock Metadata"),
+        denied("shop CREATE Topic stock CreateTopics"),
+        denied("shop WRITE Topic stock Produce"));
+    var compacted = new ClientActivity.TopicSettings(3, Map.of("cleanup.policy", "compact"));
+    String report = report(new ClientActivity(denials, Set.of(), Map.of("stock", compacted)), true);
+    assertContains("stock: {partitions: 3, config: {cleanup.policy: compact}}", report);
+    assertContains("acls: [{operations: [describe], resource: group, name: audit}]", report);
+    assertContains("writes: [placed, stock]", report);
+    assertFalse(report.contains("groups:") || report.contains("reads:"), report);
+  }
+
+  @Test
+  void grantsTopicsWithRandomNamesOnlyToTests() {
+    String report =
+        report(denied("shop WRITE Topic loans-0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90 Produce"));
+    assertContains("# kafka-test.yaml\nspec:\n  users:\n    shop:\n      writes:", report);
+    assertFalse(report.contains("# kafka.yaml"), report);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      reminders | reminders: {}
+      billing.paid | # billing.yaml
+      plaxed | misspelling of "placed"
+      old | state: absent
+      """)
+  void namesMissingTopic(String topic, String expected) {
+    String report = report(new ClientActivity(Set.of(), Set.of(topic), Map.of()), false);
+    assertContains("do not exist:\n  " + topic, report);
+    assertContains(expected, report);
   }
 }

@@ -29,7 +29,7 @@ record ClientConfigWriter(
     return writeClientConfig(listener, user, user, bootstrap, authority, passwords.apply(user));
   }
 
-  /** Writes the Java, librdkafka and Spring config files for a declared user. */
+  /** Writes the Java, librdkafka, Spring and Quarkus config files for a declared user. */
   void writeDeclaredUserConfigs(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     Map<String, String> options =
@@ -38,6 +38,7 @@ record ClientConfigWriter(
     files.write(user + ".properties", client.toJavaProperties());
     files.write(user + ".librdkafka.json", client.toLibrdkafkaJson());
     files.write(user + ".spring.properties", client.toSpringProperties());
+    files.write(user + ".quarkus.properties", client.toQuarkusProperties());
   }
 
   /** Writes config files for the clients that a listener must reject. */

@@ -15,23 +15,23 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests how Failsafe's version and configuration affect {@code -DskipTests} and {@code argLine}.
  */
-class FailsafeFlagsTest {
+class TestRunnersTest {
   @Test
   void failsafeSince36IgnoresSkipTests() {
-    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.6.0")));
-    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.10.2")));
-    assertFalse(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("3.5.4")));
-    assertFalse(FailsafeFlags.ignoresSkipTests(projectWithFailsafe("2.22.2")));
+    assertTrue(TestRunners.ignoresSkipTests(projectWithFailsafe("3.6.0")));
+    assertTrue(TestRunners.ignoresSkipTests(projectWithFailsafe("3.10.2")));
+    assertFalse(TestRunners.ignoresSkipTests(projectWithFailsafe("3.5.4")));
+    assertFalse(TestRunners.ignoresSkipTests(projectWithFailsafe("2.22.2")));
   }
 
   @Test
   void assumesUnknownFailsafeVersionIgnoresSkipTests() {
-    assertTrue(FailsafeFlags.ignoresSkipTests(projectWithFailsafe(null)));
+    assertTrue(TestRunners.ignoresSkipTests(projectWithFailsafe(null)));
   }
 
   @Test
   void honorsSkipTestsWithoutFailsafe() {
-    assertFalse(FailsafeFlags.ignoresSkipTests(new MavenProject(new Model())));
+    assertFalse(TestRunners.ignoresSkipTests(new MavenProject(new Model())));
   }
 
   @Test
@@ -42,8 +42,24 @@ class FailsafeFlagsTest {
     assertFalse(omitsArgLineProperty("<forkCount>2</forkCount>"));
     assertFalse(omitsArgLineProperty("<argLine>-Xmx512m</argLine><systemPropertyVariables>"
         + "<kafka-k3s.bootstrapServers>x</kafka-k3s.bootstrapServers></systemPropertyVariables>"));
-    assertFalse(FailsafeFlags.overridesArgLine(projectWithFailsafe(null)));
-    assertFalse(FailsafeFlags.overridesArgLine(new MavenProject(new Model())));
+    assertFalse(overridesArgLine(projectWithFailsafe(null)));
+    assertFalse(overridesArgLine(new MavenProject(new Model())));
+  }
+
+  @Test
+  void skipITsKeepsTheBrokersOfSurefireTests() {
+    TestRunners early = new TestRunners(projectWithFailsafe("3.6.0"), "process-test-classes");
+    assertFalse(early.areSkipped(false, true));
+    assertFalse(early.areSkipped(true, false));
+    assertTrue(early.areSkipped(true, true));
+    assertTrue(new TestRunners(early.project(), "pre-integration-test").areSkipped(false, true));
+    assertTrue(new TestRunners(new MavenProject(), "test-compile").areSkipped(true, false));
+  }
+
+  private static boolean overridesArgLine(MavenProject project) {
+    return !new TestRunners(project, "pre-integration-test")
+        .withOverriddenArgLine()
+        .isEmpty();
   }
 
   private static boolean omitsArgLineProperty(String configuration) throws Exception {
@@ -52,7 +68,7 @@ class FailsafeFlagsTest {
     execution.setConfiguration(Xpp3DomBuilder.build(
         new StringReader("<configuration>" + configuration + "</configuration>")));
     project.getBuildPlugins().get(0).addExecution(execution);
-    return FailsafeFlags.overridesArgLine(project);
+    return overridesArgLine(project);
   }
 
   private static MavenProject projectWithFailsafe(String version) {
