@@ -82,6 +82,28 @@ class StartChecksTest {
     assertTrue(refused > 50, refused + " refused");
   }
 
+  /** A group's timeouts can conflict with each other only after their bounds were widened. */
+  @Test
+  void rejectsSameGroupTimeoutsAsKafka() {
+    List<String> wrong = new ArrayList<>();
+    for (String group : List.of("group.consumer.", "group.share.", "group.streams.")) {
+      for (String name : List.of("session.timeout.ms", "heartbeat.interval.ms")) {
+        for (String value : List.of("1000", "5000", "5001", "44999", "45000", "100000")) {
+          Map<String, String> options = new HashMap<>(VALID_CONFIG);
+          for (String bound : List.of("", "min.", "max.")) {
+            options.put(group + bound + name, value);
+          }
+          boolean passes = StartupConfigChecks.findFailures(each -> numericValueOf(options, each), options::containsKey)
+              .isEmpty();
+          if (passes != kafkaAccepts(options)) {
+            wrong.add(group + name + "=" + value);
+          }
+        }
+      }
+    }
+    assertEquals(List.of(), wrong);
+  }
+
   private Optional<Long> numericValueOf(Map<String, String> options, String name) {
     String text = options.getOrDefault(
         name, catalogue.findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse(""));

@@ -14,6 +14,9 @@ import java.util.function.Predicate;
  */
 public final class StartupConfigChecks {
   private static final long MEBIBYTE = 1024 * 1024;
+  private static final List<String> GROUP_PREFIXES =
+      List.of("group.consumer.", "group.share.", "group.streams.");
+
   private static final List<OrderConstraint> ORDER_CONSTRAINTS = buildOrderConstraints();
 
   /** The retention time properties, in order of precedence. */
@@ -57,6 +60,7 @@ public final class StartupConfigChecks {
       Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
     StartupConfigChecks checks = new StartupConfigChecks(values, isExplicit);
     ORDER_CONSTRAINTS.forEach(checks::checkOrder);
+    GROUP_PREFIXES.forEach(checks::checkHeartbeatInterval);
     checks.checkRemainingConstraints();
     return checks.rejections;
   }
@@ -74,6 +78,27 @@ public final class StartupConfigChecks {
           order.smaller(),
           order.larger());
     }
+  }
+
+  private void checkHeartbeatInterval(String group) {
+    String heartbeat = group + "heartbeat.interval.ms";
+    String session = group + "session.timeout.ms";
+    if (!written.test(heartbeat) && !written.test(session)) {
+      return;
+    }
+    long timeout = numberOrDefault(session, Long.MAX_VALUE);
+    if (numberOrDefault(heartbeat, Long.MIN_VALUE) < timeout) {
+      return;
+    }
+    String minimum = group + "min.heartbeat.interval.ms";
+    long suggested = Math.max(1, timeout / 3);
+    String lowered =
+        numberOrDefault(minimum, 0) > suggested ? heartbeat + " and " + minimum : heartbeat;
+    recordFailureIfExplicit(
+        "set %s to %s, or raise %s. The heartbeat interval must be shorter than the session timeout"
+            .formatted(lowered, suggested, session),
+        heartbeat,
+        session);
   }
 
   private void checkRemainingConstraints() {
@@ -134,10 +159,10 @@ public final class StartupConfigChecks {
 
   private static List<OrderConstraint> buildOrderConstraints() {
     List<OrderConstraint> orders = new ArrayList<>();
-    for (String kind : List.of("consumer", "share", "streams")) {
+    for (String group : GROUP_PREFIXES) {
       for (String time :
           List.of("heartbeat.interval.ms", "session.timeout.ms", "assignment.interval.ms")) {
-        addMinMaxConstraints(orders, "group." + kind + ".", time);
+        addMinMaxConstraints(orders, group, time);
       }
     }
     addMinMaxConstraints(orders, "group.share.", "record.lock.duration.ms");
