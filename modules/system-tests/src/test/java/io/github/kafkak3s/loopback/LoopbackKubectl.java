@@ -21,25 +21,21 @@ import java.util.stream.Collectors;
  * and {@code /tmp}. No other kubectl command is supported.
  */
 public final class LoopbackKubectl {
-  private static final Map<String, String> TOOLS = Map.of(
-      "kafka-cluster",
-      "org.apache.kafka.tools.ClusterTool",
-      "kafka-configs",
-      "kafka.admin.ConfigCommand",
-      "kafka-consumer-groups",
-      "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
-      "kafka-delete-records",
-      "org.apache.kafka.tools.DeleteRecordsCommand",
-      "kafka-get-offsets",
-      "org.apache.kafka.tools.GetOffsetShell",
-      "kafka-features",
-      "org.apache.kafka.tools.FeatureCommand",
-      "kafka-metadata-quorum",
-      "org.apache.kafka.tools.MetadataQuorumCommand",
-      "kafka-reassign-partitions",
-      "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-      "kafka-topics",
-      "org.apache.kafka.tools.TopicCommand");
+  private static final Map<String, String> TOOLS = Map.ofEntries(
+      Map.entry("kafka-groups", "org.apache.kafka.tools.GroupsCommand"),
+      Map.entry("kafka-share-groups", "org.apache.kafka.tools.consumer.group.ShareGroupCommand"),
+      Map.entry("kafka-streams-groups", "org.apache.kafka.tools.streams.StreamsGroupCommand"),
+      Map.entry("kafka-cluster", "org.apache.kafka.tools.ClusterTool"),
+      Map.entry("kafka-configs", "kafka.admin.ConfigCommand"),
+      Map.entry(
+          "kafka-consumer-groups", "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand"),
+      Map.entry("kafka-delete-records", "org.apache.kafka.tools.DeleteRecordsCommand"),
+      Map.entry("kafka-get-offsets", "org.apache.kafka.tools.GetOffsetShell"),
+      Map.entry("kafka-features", "org.apache.kafka.tools.FeatureCommand"),
+      Map.entry("kafka-metadata-quorum", "org.apache.kafka.tools.MetadataQuorumCommand"),
+      Map.entry(
+          "kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
+      Map.entry("kafka-topics", "org.apache.kafka.tools.TopicCommand"));
 
   private static final String STUB_KUBECTL_SCRIPT = """
       #!/bin/sh

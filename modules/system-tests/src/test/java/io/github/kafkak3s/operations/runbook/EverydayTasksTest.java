@@ -51,7 +51,7 @@ class EverydayTasksTest {
       LoopbackKubectl kubectl = cluster.kubectl();
 
       Runbook groups = cluster.runbook("docs/consumer-groups.md", "bus-0");
-      String function = groups.findBlock("kubectl");
+      String function = groups.findBlock("kafka-consumer-groups");
       String describe = groups.findBlock("--describe");
       String reset = groups.findBlock("--dry-run", "--dry-run", "--execute");
       assertEquals(0, totalLag(kubectl.run(function + groups.findBlock("--dry-run") + describe)));

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RunbookTest {
   private static final Pattern TOOL = Pattern.compile("/opt/kafka/bin/([a-z-]+\\.sh)");
+
+  private static final Set<String> TOOLS_OF_KAFKA_4 =
+      Set.of("kafka-groups.sh", "kafka-share-groups.sh", "kafka-streams-groups.sh");
 
   static List<String> pages() throws Exception {
     Path repository = CaseFiles.repositoryRoot();
@@ -56,7 +60,9 @@ class RunbookTest {
       assertEquals(0, shell.waitFor(), () -> said + block);
       Matcher tool = TOOL.matcher(block);
       while (tool.find()) {
-        assertTrue(KafkaTool.of(tool.group(1)).isPresent(), tool.group());
+        assertTrue(
+            KafkaTool.of(tool.group(1)).isPresent() || TOOLS_OF_KAFKA_4.contains(tool.group(1)),
+            tool.group());
       }
     }
   }
