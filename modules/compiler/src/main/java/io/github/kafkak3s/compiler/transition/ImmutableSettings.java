@@ -6,9 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CH
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
-import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
@@ -40,7 +38,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
   }
 
   void checkChanges() {
-    compareMetadataVersions();
+    new MetadataVersionChanges(before, after, breaking).checkChanges();
     compareReplicationFactors();
     INTERNAL_TOPICS_BY_PREFIX.forEach(this::compareInternalTopic);
     if (isChanged(PARTITIONS)) {
@@ -222,44 +220,5 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
           "the new replication factor applies only to new topics. " + String.join(". ", kept)
               + ". To change an existing topic, set its replicationFactor in spec.topics");
     }
-  }
-
-  /** Checks changes to the metadata version, which is either explicit or the release's default. */
-  private void compareMetadataVersions() {
-    Optional<String> was = metadataVersionOf(before);
-    Optional<String> now = metadataVersionOf(after);
-    if (was.isEmpty() || now.isEmpty()) {
-      return;
-    }
-    int order = MetadataVersions.compare(now.get(), was.get());
-    if (order > 0 && !after.desiredState().has(Kind.FEATURE, "metadata.version")) {
-      breaking.addStep(
-          NOT_RETROACTIVE,
-          ("once every pod runs Kafka %s, finish the upgrade by raising the metadata version, "
-                  + "which is still %s. This cannot be undone. Do not use the --release-version option of"
-                  + " kafka-features.sh, because it also converts a static controller quorum to a dynamic"
-                  + " quorum")
-              .formatted(
-                  after.release().map(KafkaRelease::minorVersion).orElse(now.get()), was.get()),
-          buildToolCommand("kafka-features", "upgrade --metadata " + now.get()));
-    } else if (order < 0 && minorVersionOf(before).equals(minorVersionOf(after))) {
-      before.clusterIds().stream()
-          .findFirst()
-          .ifPresent(script -> breaking.reportChange(
-              NOT_RETROACTIVE,
-              script.location(),
-              "this change lowers metadataVersion from %2$s to %1$s, but the running cluster stays at %2$s"
-                  .formatted(now.get(), was.get()),
-              "set spec.metadataVersion back to its previous value, because Kafka cannot lower the "
-                  + "metadata version of a cluster"));
-    }
-  }
-
-  private static Optional<String> metadataVersionOf(IndexedBundle facts) {
-    return facts.storageFormatReleaseVersion().or(() -> minorVersionOf(facts));
-  }
-
-  private static Optional<String> minorVersionOf(IndexedBundle facts) {
-    return facts.release().map(KafkaRelease::minorVersion);
   }
 }

@@ -85,9 +85,8 @@ class LostDiskAllReleasesTest {
         traffic.takeLongestGapMillis());
 
     // Convert to a dynamic quorum, which identifies voters by directory ID.
-    kubectl.run(cluster
-        .runbook("docs/kafka-upgrades.md", POD)
-        .findBlock("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));
+    kubectl.run(RunbookAllReleasesTest.featuresCommand(
+        cluster.runbook("docs/kafka-upgrades.md", POD), "upgrade --feature kraft.version=1"));
     loseDisk(cluster, page, kubectl);
     assertFalse(client.awaitQuorum(3, 3).observers().contains(1));
     traffic.awaitWrites();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.core.kafka.FeatureUpgrade;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.loopback.LoopbackClient;
@@ -15,6 +16,7 @@ import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.loopback.Runbook;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,8 +107,8 @@ public class RunbookAllReleasesTest {
       LoopbackKubectl kubectl = new LoopbackKubectl(newer);
       awaitFullIsr(kubectl);
       Runbook upgrades = Runbook.of(UPGRADE_RUNBOOK);
-      String said = kubectl.run(
-          upgrades.findBlock("upgrade --metadata", " 4.3", " " + minorVersion(release)));
+      String said = kubectl.run(featuresCommand(
+          upgrades, new FeatureUpgrade(Map.of(), minorVersion(release)).toolArguments()));
       assertTrue(said.contains("metadata.version was upgraded"), said);
       assertEquals("0", finalizedFeatureLevel(kubectl, "kraft.version"));
       assertTrue(
@@ -140,8 +142,8 @@ public class RunbookAllReleasesTest {
       createTopicAndProduce(client, "orders", 100);
       LoopbackKubectl kubectl = new LoopbackKubectl(nodes.machine());
       Runbook upgrades = Runbook.of(UPGRADE_RUNBOOK);
-      String upgrade = upgrades.findBlock(
-          "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release));
+      String upgrade =
+          featuresCommand(upgrades, "upgrade --release-version " + minorVersion(release));
       // Voters report their supported versions some seconds after they start.
       retryOnError(kubectl, upgrade, "not all of the voters support it");
       assertEquals("1", finalizedFeatureLevel(kubectl, "kraft.version"));
@@ -166,6 +168,13 @@ public class RunbookAllReleasesTest {
       createTopicAndProduce(client, "later", 10);
       assertEquals(100, client.consume("orders", "all", 100));
     }
+  }
+
+  /** Returns the page's upgrade command with other arguments. */
+  static String featuresCommand(Runbook upgrades, String arguments) {
+    return upgrades
+        .findBlock("upgrade --metadata")
+        .replaceFirst("(?s)upgrade --metadata.*", arguments);
   }
 
   /** Retries a command while the controllers elect a leader, as the runbook instructs. */
