@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.MojoExtension;
 import org.apache.maven.api.plugin.testing.MojoTest;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the plans of {@code plan}, {@code generate} and {@code check} on the example project. */
 @MojoTest
@@ -67,6 +70,37 @@ class PlanGoalsTest extends GitProjectCases {
       assertEquals(1, output.lines().count(), output);
       assertTrue(report("plan.md").contains("No changes for `orders`"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{orders: {partitions: 12}}",
+        "{a: {partitions: 6}, b: {partitions: 6, config: {cleanup.policy: [compact, delete]}}}",
+        "{a: {partitions: 12}, b: {config: {cleanup.policy: compact}}, c: {state: absent}}"
+      })
+  void warnsUntilTopicsFitTheirVolumes(String topics) throws Exception {
+    Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka}
+        spec:
+          version: 4.3.1
+          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
+          topics: %s
+        """.formatted(topics));
+    commitToMain();
+    for (AbstractGoalMojo goal : List.of(generate, check)) {
+      String output = run(goal);
+      assertTrue(output.contains("can grow to 24576 MiB"), output);
+      assertTrue(
+          output.contains("log.retention.bytes=536870912 and log.segment.bytes=178257920"), output);
+    }
+    edit(
+        "\nspec:",
+        "\nspec:\n  config: {log.retention.bytes: 536870912, log.segment.bytes: 178257920}");
+    MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9517"));
+    assertFalse(run(generate).contains("can grow to"));
   }
 
   @Test

@@ -60,6 +60,7 @@ public record CheckTask(String base, Map<String, String> variables) {
     }
     step.log()
         .info(step.outputDisplayPath() + " is up to date with " + step.kafkaYamlDisplayPath());
+    new DiskSpaceNotices(step).print(compilation);
     new UpgradeNotices(step).print(compilation);
     Optional<DeployedBundles> deployed = reader.read();
     if (deployed.isPresent()) {

@@ -56,6 +56,7 @@ record GenerateResultPrinter(CompileStep step, Compilation compilation) {
       log.info("Some of the files are new. Add them to Git before you commit: git add "
           + ShellQuoting.quoteIfNeeded(step.outputDisplayPath()));
     }
+    new DiskSpaceNotices(step).print(compilation);
     new UpgradeNotices(step).print(compilation);
   }
 

@@ -53,6 +53,7 @@ public record LintTask(
     Findings findings = new Findings();
     Optional<Compilation> compilation = step.compile("lint", findings);
     if (compilation.isPresent()) {
+      new DiskSpaceNotices(step).print(compilation.get());
       new LintStep(step.module(), options, false)
           .lintAndCompareWithCommitted(step, compilation.get(), findings);
     } else if (findings.hasErrors()) {

@@ -47,4 +47,4 @@ spec:
   # Topics are not created automatically, unless config has auto.create.topics.enable: true. A Deployment creates the
   # ones declared here.
   # topics:
-  #   orders.placed: {partitions: 12}
+  #   orders.placed: {partitions: 3}

@@ -8,8 +8,11 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.DocumentationExamples;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.RetentionCapacityCheck;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.RegisteredRule;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -151,6 +155,12 @@ class DocsExamplesTest {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(text + findings.sorted()));
+    for (Cluster cluster : compilation.clusters().values()) {
+      assertEquals(
+          Optional.empty(),
+          RetentionCapacityCheck.warnAboutDerivedLimit(cluster, new OptionCatalogues()),
+          text);
+    }
     BundleLinter lint = new BundleLinter(LintOptions.FOR_GENERATE, rules, Baseline.empty(), false);
     lint.lintCompiledManifests("kafka.yaml", "deploy", compilation, Map.of());
     return lint.lintRun().finishPartialRun();

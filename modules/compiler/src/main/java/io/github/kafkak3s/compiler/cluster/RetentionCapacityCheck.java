@@ -9,16 +9,18 @@ import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Sums the retention limits of the declared topics and compares the total with the brokers'
  * volumes.
  */
-final class RetentionCapacityCheck {
+public final class RetentionCapacityCheck {
 
   private static final long MEBI = 1L << 20;
 
@@ -73,34 +75,72 @@ final class RetentionCapacityCheck {
   }
 
   /**
-   * Reports an error or warning if the retention limits exceed the size of the volumes. The check
-   * runs only if kafka.yaml sets a limit explicitly, because the default limit assumes that few
-   * topics reach it.
+   * Reports an error or warning if the retention limits exceed the size of the volumes, and
+   * kafka.yaml sets a limit explicitly. Otherwise, {@link #warnAboutDerivedLimit} applies.
    */
   void checkTotalAgainstVolumes(KafkaSpec spec) {
-    long disks = 0;
-    long smallest = Long.MAX_VALUE;
-    boolean isWritten = topicLimitsMib > 0;
-    for (Pool pool : pools) {
-      long disk =
-          Quantity.of(pool.storage().size()).mebibytes() * pool.storage().volumes();
-      disks += disk * pool.nodes().size();
-      smallest = Math.min(smallest, disk);
-      isWritten |= DefaultRetention.isRetentionSizeConfigured(spec, pool);
-    }
-    // Compare the average per broker with the smallest disk, because Kafka spreads replicas evenly
-    // across brokers regardless of disk size.
-    long brokers = Math.min(Pool.nodesOf(pools).size(), replicas);
-    if (isWritten && brokers > 0 && all / brokers > smallest) {
-      RetentionLimits fit =
-          RetentionLimits.forDiskSize(smallest, (replicas + brokers - 1) / brokers);
+    if (hasExplicitLimit(spec) && exceedsVolumes()) {
+      long disks =
+          pools.stream().mapToLong(pool -> diskMib(pool) * pool.nodes().size()).sum();
       findings.add(
           topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
           largestTopicLocation,
-          "the topics can grow to %s MiB on each broker (retention.bytes plus active segments), but a broker has only %s MiB of disk space"
-              .formatted((long) (all / brokers), smallest),
-          fit.help("")
+          describeExcess(),
+          fittingLimits().help("")
               + " for each topic that exceeds these values, or enlarge the volumes. A broker exits when its disk is full");
     }
+  }
+
+  /**
+   * Returns a warning if the topics can outgrow the volumes with the limit that the plugin has
+   * derived. The warning is not a finding, because the plugin's own default must not fail a build.
+   */
+  public static Optional<String> warnAboutDerivedLimit(
+      Cluster cluster, OptionCatalogues catalogues) {
+    RetentionCapacityCheck check = new TopicResolver(
+            cluster.spec(), catalogues.of(cluster.release()), cluster.pools(), new Findings())
+        .sumRetentionLimits(cluster.topics());
+    if (check.hasExplicitLimit(cluster.spec()) || !check.exceedsVolumes()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("%s. A broker exits when its disk is full. To make the topics fit, %s in spec.config."
+                + " Kafka then deletes the oldest records of larger partitions.")
+            .formatted(check.describeExcess(), check.fittingLimits().help("log.")));
+  }
+
+  private boolean hasExplicitLimit(KafkaSpec spec) {
+    return topicLimitsMib > 0
+        || pools.stream().anyMatch(pool -> DefaultRetention.isRetentionSizeConfigured(spec, pool));
+  }
+
+  /**
+   * Compares the average per broker with the smallest disk, because Kafka spreads replicas evenly
+   * across brokers regardless of disk size.
+   */
+  private boolean exceedsVolumes() {
+    return usedBrokers() > 0 && all / usedBrokers() > smallestDiskMib();
+  }
+
+  private String describeExcess() {
+    return "the topics can grow to %s MiB on each broker (retention.bytes plus active segments), but a broker has only %s MiB of disk space"
+        .formatted((long) (all / usedBrokers()), smallestDiskMib());
+  }
+
+  private RetentionLimits fittingLimits() {
+    return RetentionLimits.forDiskSize(
+        smallestDiskMib(), (replicas + usedBrokers() - 1) / usedBrokers());
+  }
+
+  private long usedBrokers() {
+    return Math.min(Pool.nodesOf(pools).size(), replicas);
+  }
+
+  private long smallestDiskMib() {
+    return pools.stream().mapToLong(RetentionCapacityCheck::diskMib).min().orElseThrow();
+  }
+
+  private static long diskMib(Pool pool) {
+    return Quantity.of(pool.storage().size()).mebibytes() * pool.storage().volumes();
   }
 }

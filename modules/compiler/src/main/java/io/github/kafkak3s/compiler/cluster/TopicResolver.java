@@ -75,6 +75,17 @@ final class TopicResolver {
     return List.copyOf(topics);
   }
 
+  /** Returns the disk space that resolved topics can use. */
+  RetentionCapacityCheck sumRetentionLimits(List<Topic> topics) {
+    Map<String, Located<TopicSpec>> specs = cluster.value(KafkaSpec.TOPICS);
+    for (Topic topic : topics) {
+      if (!topic.isAbsent()) {
+        checkRetention(topic.name(), specs.get(topic.name()), topic.config());
+      }
+    }
+    return demand;
+  }
+
   /**
    * Reports topic names that differ only in '.' and '_'. Kafka rejects them because their metric
    * names would collide.

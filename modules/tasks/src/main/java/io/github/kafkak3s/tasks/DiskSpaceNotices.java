@@ -1,0 +1,33 @@
+package io.github.kafkak3s.tasks;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.RetentionCapacityCheck;
+import io.github.kafkak3s.core.diagnostics.CompilerRules;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reports clusters whose topics can outgrow their volumes. A notice never fails the build. */
+record DiskSpaceNotices(CompileStep step) {
+  /** Prints one line for all bundles that have the same figures. */
+  void print(Compilation compilation) {
+    OptionCatalogues catalogues = new OptionCatalogues();
+    Map<String, List<String>> directories = new LinkedHashMap<>();
+    for (Cluster cluster : compilation.clusters().values()) {
+      RetentionCapacityCheck.warnAboutDerivedLimit(cluster, catalogues)
+          .ifPresent(warning -> directories
+              .computeIfAbsent(warning, any -> new ArrayList<>())
+              .add(step.outputDisplayPath() + "/" + cluster.directory()));
+    }
+    directories.forEach((warning, names) -> step.log()
+        .warn("%s: %s For other remedies, run: %s"
+            .formatted(
+                Texts.joinWithAnd(names),
+                warning,
+                step.module().explainRuleCommand(CompilerRules.UNBOUNDED_RETENTION.id()))));
+  }
+}
