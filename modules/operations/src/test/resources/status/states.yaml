@@ -2154,3 +2154,60 @@ changes: {Deployment/kafka-provision: {status: {readyReplicas: 0}}}
 state: automatic restore suspended by hand
 bundle: self-restoring
 changes: {CronJob/*: {spec: {suspend: true}}}
+---
+state: features that an upgrade from 3.9 has left off
+bundle: one-topic
+inspect: {quorum: {leader: 0, voters: [0, 1, 2]}, features: {metadata.version: 21}}
+---
+state: features that are off in a cluster without a provisioner
+inspect: {quorum: {leader: 0, voters: [0, 1, 2]}, features: {metadata.version: 30, group.version: 1, transaction.version: 2}}
+---
+state: healthy with all features
+inspect:
+  quorum: {leader: 0, voters: [0, 1, 2]}
+  features: {metadata.version: 30, group.version: 1, transaction.version: 2, share.version: 1, streams.version: 1, eligible.leader.replicas.version: 1}
+---
+state: healthy with room in heap and disk
+usage:
+  kafka-0: heap.total=536870912 heap.used=200000000 disk.total=10737418240 disk.used=8589934592 connections.listener.CLIENT=40 producerIds=12
+---
+state: healthy with an outdated and a damaged usage report
+usage:
+  kafka-0: heap.total=536870912 heap.used=530000000 time=1000
+  kafka-1: heap.total=0 heap.used=1 disk.used=x producerIds
+---
+state: heap that producer ids fill
+usage:
+  kafka-0: heap.total=536870912 heap.used=480000000 producerIds=1100000 producerIds.topic.clicks=1099000 producerIds.topic.orders=1000
+  kafka-1: heap.total=536870912 heap.used=300000000 producerIds=400000 producerIds.topic.clicks=399000
+---
+state: connections near the limits of a listener and an address
+usage:
+  kafka-0: connections.listener.CLIENT=95 connections.address.10.42.1.5=45 connections.address.10.42.1.6=50
+elsewhere:
+  - {kind: Pod, metadata: {name: shop-1, namespace: shop}, status: {phase: Running, podIP: 10.42.1.5}}
+inspect:
+  quorum: {leader: 0, voters: [0, 1, 2]}
+  dynamicConfigs:
+    - {broker: "", name: listener.name.client.max.connections, value: "100"}
+    - {broker: "", name: max.connections.per.ip, value: "5000"}
+    - {broker: "0", name: max.connections.per.ip, value: "50"}
+    - {broker: "", name: max.connections.per.ip.overrides, value: "10.42.1.6:500"}
+---
+state: refused connections
+at: [kafka-0]
+log: |
+  [2026-12-20 18:36:10,441] INFO Rejected connection from /10.42.1.4, address already has the configured maximum of 1000 connections. (kafka.network.DataPlaneAcceptor)
+  [2026-12-20 18:44:10,441] INFO Rejected connection from /10.42.1.5, address already has the configured maximum of 1000 connections. (kafka.network.DataPlaneAcceptor)
+---
+state: almost full disk of a broker without a usage report
+inspect:
+  quorum: {leader: 0, voters: [0, 1, 2]}
+  logDirs: [{broker: 1, disks: [{totalBytes: 10737418240, usableBytes: 1073741824, replicas: {page-views-0: 3000000000, page-views-1: 3000000000, orders-0: 3500000000}}]}]
+---
+state: exit on a full heap after an unrelated error
+at: [kafka-0]
+kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3, reason: Error}}}
+log: |
+  [2026-12-20 18:40:10,441] ERROR Closing socket for 10.42.0.9:9092-10.42.1.5:54236-3-0 because of error (kafka.network.Processor)
+  Terminating due to java.lang.OutOfMemoryError: GC overhead limit exceeded

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -60,6 +61,17 @@ final class ClusterDescriptions {
         quorum.voters().stream()
             .map(QuorumInfo.ReplicaState::replicaId)
             .collect(Collectors.toList()));
+  }
+
+  Object describeFeatures() throws ExecutionException, InterruptedException {
+    return admin
+        .describeFeatures(new DescribeFeaturesOptions().timeoutMs(SHORT_TIMEOUT_MILLIS))
+        .featureMetadata()
+        .get()
+        .finalizedFeatures()
+        .entrySet()
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().maxVersionLevel()));
   }
 
   Object describeTopics() throws ExecutionException, InterruptedException {

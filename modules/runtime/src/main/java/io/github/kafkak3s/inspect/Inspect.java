@@ -92,6 +92,7 @@ public final class Inspect {
               printSection("quorum", cluster::describeQuorum, out),
               printSection("dynamicConfigs", cluster::describeDynamicConfigs, out),
               printSection("brokers", cluster::describeBrokers, out),
+              printSection("features", cluster::describeFeatures, out),
               printSection("logDirs", cluster::describeLogDirs, out),
               printSection("users", new UserDescriptions(admin)::describeUsers, out))
           .join();

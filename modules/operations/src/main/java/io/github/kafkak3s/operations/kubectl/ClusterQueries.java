@@ -65,6 +65,9 @@ public interface ClusterQueries {
    */
   QueryResult cpuStats(String pod, String container);
 
+  /** Returns the report of the agent in a Kafka pod about its heap, connections and disks. */
+  QueryResult usageReport(String pod);
+
   /** Returns the CronJobs of the namespace as a JSON list. */
   QueryResult cronJobs();
 

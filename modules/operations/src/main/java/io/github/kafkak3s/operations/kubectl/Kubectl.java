@@ -248,6 +248,11 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult usageReport(String pod) {
+    return runKubectl(List.of("exec", pod, "-c", "kafka", "--", "cat", "/tmp/usage"));
+  }
+
+  @Override
   public QueryResult provisionerReport(String pod) {
     return runKubectl(
         List.of("exec", pod, "-c", "provision", "--", "cat", "/tmp/provision/report.json"));

@@ -118,6 +118,11 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   }
 
   @Override
+  public QueryResult usageReport(String pod) {
+    return readSavedFile("usage/" + pod + ".txt");
+  }
+
+  @Override
   public QueryResult provisionerReport(String pod) {
     return readSavedFile("provisioner-report.json");
   }

@@ -73,6 +73,7 @@ public record Status(
     console.clusterLines(moves, differences, provisioning).forEach(lines);
     BackupStatus backups = new BackupStatus(context);
     backups.summaryLines().forEach(lines);
+    console.usageTable().forEach(lines);
     List<Problem> problems =
         new Diagnosis(context, differences, moves, provisioning, backups).findProblems();
     console.missingLogs().ifPresent(lines);

@@ -110,12 +110,12 @@ class KubectlTest {
    * shares the broker's memory limit.
    */
   @Test
-  void execsInOnlyOneBroker() throws Exception {
+  void runsProgramInOnlyOneBroker() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Status.queryAndDiagnose(
         committed, createKubectlForState("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
-        .filter(call -> call.contains(" exec "))
+        .filter(call -> call.contains(" exec ") && !call.endsWith(" cat /tmp/usage"))
         .map(call -> call.replaceFirst(".* exec -i (\\S+) .*", "$1"))
         .sorted()
         .toList();

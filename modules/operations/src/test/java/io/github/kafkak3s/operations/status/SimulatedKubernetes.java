@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
  *   <li>{@code provisioner}: the report of the provisioner
  *   <li>{@code inspect}: the sections of the inspect program, instead of the output of the tools
  *   <li>{@code cpu}: the Linux CPU statistics of all pods
+ *   <li>{@code usage}: the entries of the usage report of each pod, separated by spaces
  *   <li>{@code reports}: the reports of backups and restores, keyed like
  *       {@code kafka-0.backup.report}
  *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
@@ -461,6 +462,14 @@ final class SimulatedKubernetes implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return new QueryResult(stateText("cpu"), "");
+  }
+
+  @Override
+  public QueryResult usageReport(String pod) {
+    String report = stateValue("usage") == null ? "" : stateValue("usage").textAt(pod);
+    return new QueryResult(
+        "time=" + queryTime().orElseThrow().getEpochSecond() + "\n" + report.replace(' ', '\n'),
+        "");
   }
 
   @Override

@@ -4,19 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.Classpath;
-import io.github.kafkak3s.Coverage;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.compiler.SampleBundles;
-import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.collect.KafkaTools;
-import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.DeclaredState;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import java.io.IOException;
@@ -29,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -49,60 +46,14 @@ class StatusTest {
         topics: {orders: {partitions: 3}}
       """;
 
-  private static final String FAKE_KUBECTL_SCRIPT = """
-      #!/bin/sh
-      here=$(dirname "$0")
-      case " $* " in
-        *" exec "*) ;;
-        *" current-context "*) echo lab; exit ;;
-        *" get pods,"* | *" get pods "*json* | *" get statefulsets,"*) cat "$here/objects.json"; exit ;;
-        *) exit 1 ;;
-      esac
-      while [ "$1" != -- ]; do shift; done
-      shift
-      for word in "$@"; do
-        shift
-        case $word in /opt/kafka/*) word=$here${word#/opt} ;; esac
-        set -- "$@" "$word"
-      done
-      JAVA_HOME=$here exec "$@"
-      """;
-
-  private static final String PODS = """
-      {"kind": "List", "items": [
-        {"kind": "StatefulSet", "metadata": {"name": "kafka"}, "spec": {"replicas": 1}},
-        {"kind": "Pod",
-         "metadata": {"name": "kafka-0", "ownerReferences": [{"kind": "StatefulSet", "name": "kafka"}]},
-         "spec": {"nodeName": "node-1"},
-         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}],
-                    "containerStatuses": [{"name": "kafka", "ready": true}]}}]}
-      """;
-
   @TempDir
   private Path directory;
 
-  private void writeScript(String name, String text) throws IOException {
-    Path file = directory.resolve(name);
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
-    assertTrue(file.toFile().setExecutable(true));
-  }
+  private StatusFixture fixture;
 
-  /** Creates the parts of the image that the goal needs: Java and Kafka's libraries. */
-  private void createFakeImage(BareNodeEnvironment machine) throws IOException {
-    List<String> java = machine.buildCommandLine("-Xmx64m", "", List.of());
-    writeScript(
-        "bin/java",
-        "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/started\"\nexec '" + java.get(0) + "' '"
-            + java.get(1) + "' " + String.join(" ", Coverage.jvmOptions()) + " \"$@\"\n");
-    Path libraries = Files.createDirectories(directory.resolve("kafka/libs"));
-    Files.createDirectories(directory.resolve("kafka/bin"));
-    for (Path library : Classpath.of("kafka-" + SampleBundles.RELEASE).jars()) {
-      String name = library.getFileName().toString();
-      if (name.startsWith("kafka-clients") || name.startsWith("slf4j-api")) {
-        Files.copy(library, libraries.resolve(name));
-      }
-    }
+  @BeforeEach
+  void createFixture() {
+    fixture = new StatusFixture(directory);
   }
 
   @Test
@@ -110,13 +61,15 @@ class StatusTest {
     try (GeneratedCluster cluster = GeneratedCluster.of(SampleBundles.RELEASE, KAFKA_YAML)) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
-      installFakeKubectl(cluster);
+      fixture.installFakeKubectl(cluster);
       List<String> lines = new ArrayList<>();
-      Status.queryAndDiagnose(committedManifests(cluster), fakeKubectl(), lines::add);
+      Status.queryAndDiagnose(
+          fixture.committedManifests(cluster), fixture.fakeKubectl(), lines::add);
       String text = String.join("\n", lines);
       assertTrue(text.contains("clients can write"), text);
       assertTrue(text.contains("quorum: leader kafka-0, 1 voter"), text);
       assertTrue(text.contains("partitions: 3, all in sync"), text);
+      assertTrue(text.contains("disk used"), text);
       List<String> started = Files.readAllLines(directory.resolve("bin/started"));
       assertEquals(1, started.size(), started::toString);
       String program = started.get(0).replaceFirst(".* ", "");
@@ -145,19 +98,20 @@ class StatusTest {
         GeneratedCluster.of(SampleBundles.RELEASE, secured + declarations)) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
-      installFakeKubectl(cluster);
+      fixture.installFakeKubectl(cluster);
       KafkaState before = inspect(cluster);
+      assertEquals(MetadataVersions.featureLevelsOf("4.3"), before.featureLevels());
       assertEquals(
-          DeclaredState.of(committedManifests(cluster)).users().byPrincipal(),
+          DeclaredState.of(fixture.committedManifests(cluster)).users().byPrincipal(),
           before.users().orElseThrow());
 
       cluster.switchKafkaYaml(secured);
       Status status = Status.queryAndDiagnose(
-          committedManifests(cluster), new SavedKubectlOutput(directory), line -> {});
+          fixture.committedManifests(cluster), new SavedKubectlOutput(directory), line -> {});
       cluster.switchKafkaYaml(secured + status.adoption().write().orElseThrow());
       cluster.runProvisioner();
 
-      DeclaredState adopted = DeclaredState.of(committedManifests(cluster));
+      DeclaredState adopted = DeclaredState.of(fixture.committedManifests(cluster));
       assertEquals(Set.of("ledger", "orders"), adopted.topics().keySet());
       assertEquals(before.users().orElseThrow(), adopted.users().byPrincipal());
       KafkaState after = inspect(cluster);
@@ -168,29 +122,15 @@ class StatusTest {
 
   /** Runs the inspect program with the broker's certificate, and saves its output. */
   private KafkaState inspect(GeneratedCluster cluster) throws IOException {
-    ToolPod pod = ToolPod.of(committedManifests(cluster).brokers().get(0)).orElseThrow();
+    ToolPod pod =
+        ToolPod.of(fixture.committedManifests(cluster).brokers().get(0)).orElseThrow();
     String options =
         pod.options().replace("/etc/kafka-", cluster.machine().directory() + "/etc/kafka-");
-    QueryResult result =
-        fakeKubectl().queryKafkaState(new ToolPod(pod.pod(), pod.container(), pod.tool(), options));
+    QueryResult result = fixture
+        .fakeKubectl()
+        .queryKafkaState(new ToolPod(pod.pod(), pod.container(), pod.tool(), options));
     Files.writeString(directory.resolve("quorum.txt"), result.text());
     return KafkaTools.parse(result, Map.of());
-  }
-
-  private void installFakeKubectl(GeneratedCluster cluster) throws IOException {
-    writeScript("kubectl", FAKE_KUBECTL_SCRIPT);
-    createFakeImage(cluster.machine());
-    Files.writeString(directory.resolve("objects.json"), PODS);
-  }
-
-  private Kubectl fakeKubectl() {
-    return new Kubectl(directory.resolve("kubectl").toString(), "", "kafka");
-  }
-
-  private CommittedManifests committedManifests(GeneratedCluster cluster) throws IOException {
-    Path deploy = directory.resolve("deploy");
-    CaseFiles.replaceContents(deploy, cluster.bundle().files());
-    return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }
 
   /** When kubectl exits, the program in the pod loses its stdin and must exit too. */
@@ -200,7 +140,7 @@ class StatusTest {
         BareNodeEnvironment.of(SampleBundles.RELEASE, List.of("kafka-0"))) {
       Path jar = directory.resolve("program.jar");
       Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);
-      createFakeImage(machine);
+      fixture.createFakeImage(machine);
       Process program = new ProcessBuilder(
               directory.resolve("bin/java").toString(),
               "-cp",

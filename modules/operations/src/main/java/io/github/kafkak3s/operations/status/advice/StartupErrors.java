@@ -19,7 +19,9 @@ final class StartupErrors {
       KnownError.of(
           "OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$",
           (error, match) -> Problem.error("Kafka ran out of heap memory")
-              .withHelp(heapHelp(error))
+              .withHelp(
+                  "stop any application that leaks connections or keeps creating producers. Once Kafka runs, the status goal shows both",
+                  heapHelp(error))
               .withRule("KK7010")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(

@@ -10,6 +10,7 @@ import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.KubernetesNodes;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
+import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -17,7 +18,9 @@ import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -57,6 +60,7 @@ public final class ClusterCollector {
         .forEach(pod -> logs.prefetch(pod, committed.isKafkaPod(pod.name())));
     LiveObjects others =
         KubectlOutput.parseObjects("the list of nodes", cluster.join().text());
+    Instant time = queries.queryTime().orElseGet(() -> newestTimestamp(live, others));
     return new StatusContext(
         live,
         KubectlOutput.parseObjects(
@@ -71,8 +75,9 @@ public final class ClusterCollector {
             tools,
             startCertificateQuery(committed, queries, live)
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),
-            Background.run(() -> queryProvisionerReport(committed, queries, live))),
-        queries.queryTime().orElseGet(() -> newestTimestamp(live, others)),
+            Background.run(() -> queryProvisionerReport(committed, queries, live)),
+            startUsageQueries(committed, queries, live, time)),
+        time,
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())
             .map(QueryResult::lastError)
@@ -92,6 +97,19 @@ public final class ClusterCollector {
         .map(pod ->
             Background.run(() -> queries.certificate(pod, pod.certificateFile().orElseThrow())))
         .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.failure("")));
+  }
+
+  private static Map<String, CompletableFuture<NodeUsage>> startUsageQueries(
+      CommittedManifests committed, ClusterQueries queries, LiveObjects live, Instant time) {
+    Map<String, CompletableFuture<NodeUsage>> reports = new HashMap<>();
+    for (PodState pod : committed.selectKafkaPods(live.pods())) {
+      if (committed.isGenerated() && pod.isServing()) {
+        reports.put(
+            pod.name(),
+            Background.run(() -> NodeUsage.parse(queries.usageReport(pod.name()).text(), time)));
+      }
+    }
+    return reports;
   }
 
   /** Returns the newest timestamp in saved output, which approximates when it was saved. */

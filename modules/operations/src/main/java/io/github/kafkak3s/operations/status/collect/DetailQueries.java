@@ -13,9 +13,11 @@ import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.Listing;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
+import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,7 +27,8 @@ record DetailQueries(
     ContainerLogCache logs,
     CompletableFuture<KafkaState> kafka,
     CompletableFuture<MountedCertificates> certificates,
-    CompletableFuture<Optional<ProvisionerReport>> provisionerReport)
+    CompletableFuture<Optional<ProvisionerReport>> provisionerReport,
+    Map<String, CompletableFuture<NodeUsage>> usageByPod)
     implements ClusterDetails {
   @Override
   public MountedCertificates certificateFiles() {
@@ -51,6 +54,11 @@ record DetailQueries(
   public CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node) {
     return Background.run(() ->
         CpuStats.of(queries.cpuStats(node.podName(), node.container().name()).text()));
+  }
+
+  @Override
+  public NodeUsage reportedUsage(String pod) {
+    return usageByPod.containsKey(pod) ? usageByPod.get(pod).join() : NodeUsage.UNKNOWN;
   }
 
   @Override

@@ -61,6 +61,7 @@ final class InspectOutput {
         output.topics(),
         output.brokers(),
         output.users(),
+        output.featureLevels(),
         output.failures(),
         output.sections.containsKey("dns"));
   }
@@ -81,6 +82,13 @@ final class InspectOutput {
         ? Quorum.UNKNOWN
         : Quorum.of(
             number(section, "data", "leader"), section.itemsAt("data", "voters").size());
+  }
+
+  private Map<String, Integer> featureLevels() {
+    YamlNode section = sections.get("features");
+    return section == null
+        ? Map.of()
+        : mapAt(section, "data", level -> Digits.parseOrMinusOne(level, 5));
   }
 
   private Topics topics() {

@@ -23,6 +23,7 @@ record KafkaAnswers(
     Topics topics,
     Brokers brokers,
     Optional<Map<String, Access>> users,
+    Map<String, Integer> featureLevels,
     Failures failures,
     boolean hostNamesResolve) {
   /**
@@ -45,8 +46,9 @@ record KafkaAnswers(
         ? new KafkaQuery(dnsState(), "", false, "", unreachable)
         : failedQuery(result, unreachable);
     return inferred.leader().isPresent()
-        ? new KafkaState(inferred, topics, brokers, users, query)
-        : new KafkaState(inferred, Topics.UNKNOWN, Brokers.UNKNOWN, Optional.empty(), query);
+        ? new KafkaState(inferred, topics, brokers, users, featureLevels, query)
+        : new KafkaState(
+            inferred, Topics.UNKNOWN, Brokers.UNKNOWN, Optional.empty(), Map.of(), query);
   }
 
   private KafkaQuery failedQuery(QueryResult result, Map<String, String> unreachable) {

@@ -79,6 +79,7 @@ final class KafkaToolOutput {
         parseTopics(text),
         brokers,
         Optional.empty(),
+        Map.of(),
         new KafkaAnswers.Failures(errors, errors.contains("TimeoutException")),
         text.contains(DNS_RESOLVED_MESSAGE));
   }

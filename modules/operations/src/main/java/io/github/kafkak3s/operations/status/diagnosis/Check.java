@@ -48,10 +48,13 @@ enum Check {
   CPU_SHORTAGE(ExplainedBy.NOTHING),
   SLOW_RESPONSE(ExplainedBy.ANY_AS_SEVERE),
   OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
+  /** Comes late, so that a lasting warning about a disk hides no other problem. */
+  CAPACITY(ExplainedBy.NOTHING),
   WAITING_UPDATE(ExplainedBy.NOTHING),
   UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
   EXCESS_ACCESS(ExplainedBy.NOTHING),
   CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE),
+  FEATURES(ExplainedBy.NOTHING),
   CORRECTIONS(ExplainedBy.NOTHING),
   UNDECLARED_TOPICS(ExplainedBy.NOTHING),
   UNDECLARED_USERS(ExplainedBy.NOTHING);

@@ -5,7 +5,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
@@ -154,6 +156,8 @@ public final class Diagnosis {
         earlier -> kafkaProblems.findProblems(affectedPods(earlier, Problem::isInfo)));
     results.put(Check.OUT_OF_SYNC_BROKERS, kafkaProblems.diagnoseOutOfSyncBrokers());
     results.put(Check.SLOW_RESPONSE, kafkaProblems.diagnoseSlowResponse());
+    results.put(Check.CAPACITY, new CapacityProblems(context).findProblems());
+    results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
   }
 
   private void checkProvisioner() {

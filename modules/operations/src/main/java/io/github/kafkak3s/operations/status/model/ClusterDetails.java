@@ -25,6 +25,9 @@ public interface ClusterDetails {
 
   CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node);
 
+  /** Returns the usage that the agent in a Kafka pod has reported. */
+  NodeUsage reportedUsage(String pod);
+
   /** Returns whether a Secret is known to exist. */
   boolean hasSecret(String name);
 

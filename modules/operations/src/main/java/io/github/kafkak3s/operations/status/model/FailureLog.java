@@ -44,6 +44,7 @@ public final class FailureLog {
 
   /** Messages that mark a fatal error, most specific first. */
   private static final List<String> FATAL_MESSAGES = List.of(
+      "Terminating due to java.lang.OutOfMemoryError",
       "Exiting Kafka due to fatal exception",
       "Fatal error during",
       "Encountered fatal fault",

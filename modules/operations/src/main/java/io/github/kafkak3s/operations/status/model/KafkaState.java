@@ -12,16 +12,23 @@ import java.util.function.Predicate;
  * @param topics the topics; unknown without an active controller, because brokers then serve stale
  *     metadata
  * @param users the access of each principal, such as {@code User:shop}; empty if unknown
+ * @param featureLevels the finalized level of each feature; empty if unknown
  */
 public record KafkaState(
     Quorum quorum,
     Topics topics,
     Brokers brokers,
     Optional<Map<String, Access>> users,
+    Map<String, Integer> featureLevels,
     KafkaQuery query) {
   /** The state if no broker can be queried. */
   public static final KafkaState UNKNOWN = new KafkaState(
-      Quorum.UNKNOWN, Topics.UNKNOWN, Brokers.UNKNOWN, Optional.empty(), KafkaQuery.NOT_ATTEMPTED);
+      Quorum.UNKNOWN,
+      Topics.UNKNOWN,
+      Brokers.UNKNOWN,
+      Optional.empty(),
+      Map.of(),
+      KafkaQuery.NOT_ATTEMPTED);
 
   /** Returns the id of the active controller; empty if there is none or it is unknown. */
   public OptionalInt leader() {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,10 @@ public record LogDirs(Map<Integer, List<Disk>> disks) {
    * @param replicas the size of each replica, keyed by partition name
    */
   public record Disk(long total, long free, Map<String, Long> replicas) {
+    public NodeUsage.Space space() {
+      return new NodeUsage.Space(total - free, total);
+    }
+
     /**
      * Returns how many bytes may be moved to this disk. Like the provisioner, this method allows at
      * most half of the free space to be used, and keeps 10% of the disk free.
@@ -50,6 +55,16 @@ public record LogDirs(Map<Integer, List<Disk>> disks) {
         .mapToLong(disk -> disk.replicas().getOrDefault(partition.name(), 0L))
         .max()
         .orElse(0);
+  }
+
+  /** Returns the size of each topic's replicas on a broker. */
+  public Map<String, Long> bytesByTopic(int broker) {
+    Map<String, Long> sizes = new TreeMap<>();
+    disksOf(broker)
+        .forEach(disk -> disk.replicas()
+            .forEach((partition, bytes) ->
+                sizes.merge(partition.replaceFirst("-[0-9]+$", ""), bytes, Long::sum)));
+    return sizes;
   }
 
   /** Returns the total size of a broker's replicas. */

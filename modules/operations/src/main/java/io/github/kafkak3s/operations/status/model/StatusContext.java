@@ -58,6 +58,14 @@ public record StatusContext(
     return details.kafka().join();
   }
 
+  /** Returns a Kafka pod's usage. Without a report of its agent, only a broker's disk is known. */
+  public NodeUsage usage(String pod) {
+    return details
+        .reportedUsage(pod)
+        .withFallbackDisk(
+            committed.nodeId(pod).flatMap(kafka().logDirs()::fullestDisk).map(LogDirs.Disk::space));
+  }
+
   /** Returns the Namespace object, if the user has permission to list namespaces. */
   public Optional<K8sObject> namespace() {
     return nodes.objects().find("Namespace", committed.namespace());

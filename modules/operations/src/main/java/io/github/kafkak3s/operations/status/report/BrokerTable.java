@@ -3,7 +3,6 @@ package io.github.kafkak3s.operations.status.report;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.KafkaState;
-import io.github.kafkak3s.operations.status.model.LogDirs;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.text.Sizes;
 import java.util.ArrayList;
@@ -35,15 +34,10 @@ record BrokerTable(CommittedManifests committed, KafkaState kafka, PendingMoves 
           kafka.logDirs().disks().containsKey(id)
               ? Sizes.format(kafka.logDirs().usedBytes(id))
               : "–",
-          kafka.logDirs().fullestDisk(id).map(BrokerTable::formatDiskUsage).orElse("–"),
+          kafka.logDirs().fullestDisk(id).map(disk -> disk.space().describe()).orElse("–"),
           describeBrokerState(id)));
     }
     return rows;
-  }
-
-  private static String formatDiskUsage(LogDirs.Disk disk) {
-    return Math.round(100.0 * (disk.total() - disk.free()) / disk.total()) + " % of "
-        + Sizes.format(disk.total());
   }
 
   private String describeBrokerState(int id) {

@@ -5,6 +5,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.diagnosis.WriteAvailability;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
+import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.Provisioning;
@@ -75,6 +76,26 @@ public record ConsoleReport(StatusContext context) {
           formatRoles(context.committed().node(pod.name())),
           pod.isReady() ? Timestamps.format(pod.readySince()) : "not ready",
           Integer.toString(pod.restarts())));
+    }
+    return Lines.formatTable(rows);
+  }
+
+  /** Returns the table of the resources that each pod uses; empty if all of them are unknown. */
+  public List<String> usageTable() {
+    if (context.kafkaPods().stream()
+        .allMatch(pod -> context.usage(pod.name()).equals(NodeUsage.UNKNOWN))) {
+      return List.of();
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("pod", "heap after GC", "connections", "producer ids", "disk used"));
+    for (PodState pod : context.kafkaPods()) {
+      NodeUsage usage = context.usage(pod.name());
+      rows.add(List.of(
+          pod.name(),
+          usage.heap().map(NodeUsage.Space::describe).orElse("–"),
+          usage.connections().map(String::valueOf).orElse("–"),
+          usage.producerIds().map(String::valueOf).orElse("–"),
+          usage.disk().map(NodeUsage.Space::describe).orElse("–")));
     }
     return Lines.formatTable(rows);
   }

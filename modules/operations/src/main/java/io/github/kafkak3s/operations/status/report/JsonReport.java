@@ -7,6 +7,7 @@ import io.github.kafkak3s.operations.status.diagnosis.WriteAvailability;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
+import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
@@ -39,7 +40,7 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
     WriteAvailability writes = WriteAvailability.of(context);
     report.put("time", context.time().toString());
     report.put("writes", Json.object("outage", writes.isOutage(), "description", writes.text()));
-    report.put("pods", context.kafkaPods().stream().map(JsonReport::podToJson).toList());
+    report.put("pods", context.kafkaPods().stream().map(this::podToJson).toList());
     report.put("quorum", quorumToJson(context.kafka().quorum()));
     report.put("partitions", partitionsToJson(context.kafka()));
     report.put(
@@ -123,7 +124,8 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         problem.rule());
   }
 
-  private static Map<String, Object> podToJson(PodState pod) {
+  private Map<String, Object> podToJson(PodState pod) {
+    NodeUsage usage = context.usage(pod.name());
     return Json.object(
         "name",
         pod.name(),
@@ -132,7 +134,19 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         "ready",
         pod.isReady(),
         "restarts",
-        pod.restarts());
+        pod.restarts(),
+        "heap",
+        usage.heap().map(JsonReport::spaceToJson).orElse(null),
+        "connections",
+        usage.connections().orElse(null),
+        "producerIds",
+        usage.producerIds().orElse(null),
+        "disk",
+        usage.disk().map(JsonReport::spaceToJson).orElse(null));
+  }
+
+  private static Map<String, Object> spaceToJson(NodeUsage.Space space) {
+    return Json.object("usedBytes", space.used(), "totalBytes", space.total());
   }
 
   private static Map<String, Object> quorumToJson(Quorum quorum) {

@@ -1,0 +1,67 @@
+package io.github.kafkak3s.operations.status.diagnosis.capacity;
+
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
+
+/** The problems of Kafka nodes that are near a limit. */
+final class CapacityMessages {
+  private static final String CLOSE_CLIENTS =
+      "restart that application to release its connections, and make it reuse or close its Kafka clients";
+  private static final String SHARED_ADDRESS =
+      "clients behind Traefik or a node port share an address. To allow more connections, see docs/sizing.md";
+
+  private CapacityMessages() {}
+
+  static Problem heapAlmostFull(StatusContext context) {
+    return Problem.warning("Kafka's heap is almost full")
+        .withEffect("may slow down and run out of memory")
+        .withHelp(
+            "if the connections or producer ids keep growing, stop the application that creates them",
+            new Advice(context)
+                .edit(
+                    "otherwise, raise the node pool's memory request and limit, and any explicit heap size,",
+                    "otherwise, raise the heap size and the memory limit"))
+        .withTraits(Trait.EDITS_MANIFESTS);
+  }
+
+  static Problem manyProducerIds() {
+    return Problem.warning("Kafka holds unusually many producer ids")
+        .withEffect("may run out of memory")
+        .withHelp(
+            "find the application that keeps creating producers for that topic, and make it reuse one producer",
+            "restarting Kafka does not help. An id stays in memory until producer.id.expiration.ms has passed");
+  }
+
+  static Problem diskAlmostFull() {
+    return Problem.warning("Kafka's disk is almost full")
+        .withEffect("will stop when no space is left")
+        .withHelp(
+            "free space or lower the retention of the largest topic now (docs/replace-a-disk.md, \"If a disk is full\")",
+            "a lower retention deletes the oldest records",
+            "a local-path volume shares the disk of its Kubernetes node, and K3s evicts pods at 95 %")
+        .withRule("KK6002");
+  }
+
+  static Problem nearConnectionLimit(String property) {
+    return Problem.warning("Kafka's connections are at or near the limit " + property)
+        .withEffect("will accept no new connections at the limit")
+        .withHelp(
+            "find the application that holds the most connections", CLOSE_CLIENTS, SHARED_ADDRESS);
+  }
+
+  static Problem nearAddressLimit(String client) {
+    return Problem.warning(
+            "The connections from " + client + " are at or near the limit for one address")
+        .withEffect("will refuse its new connections at the limit")
+        .withHelp(CLOSE_CLIENTS, SHARED_ADDRESS);
+  }
+
+  static Problem refusedConnections(String client) {
+    return Problem.warning("Kafka refuses connections from " + client
+            + ", which has reached the limit for one address")
+        .withEffect("refused its new connections")
+        .withHelp(CLOSE_CLIENTS, SHARED_ADDRESS);
+  }
+}

@@ -1,0 +1,96 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.operations.status.text.Sizes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The resources that a Kafka node uses, as measured by the agent in its JVM.
+ *
+ * @param heap the heap in use after the last garbage collection
+ * @param disk the fullest file system that has a log directory
+ * @param connectionsByListener the open connections; empty if unknown
+ * @param connectionsByAddress the open connections of the addresses that have the most
+ * @param producerIds the producer ids in memory, counted once for each partition
+ * @param producerIdsByTopic the producer ids of the topics that have the most
+ */
+public record NodeUsage(
+    Optional<Space> heap,
+    Optional<Space> disk,
+    Map<String, Long> connectionsByListener,
+    Map<String, Long> connectionsByAddress,
+    Optional<Long> producerIds,
+    Map<String, Long> producerIdsByTopic) {
+  public static final NodeUsage UNKNOWN = new NodeUsage(
+      Optional.empty(), Optional.empty(), Map.of(), Map.of(), Optional.empty(), Map.of());
+
+  /** The age at which a report is ignored. It allows for clocks that differ. */
+  private static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+  /** The used and the total bytes of a heap or a disk. */
+  public record Space(long used, long total) {
+    public long percent() {
+      return Math.round(100.0 * used / total);
+    }
+
+    /** Returns a text such as {@code 20 % of 10.0 GiB}. */
+    public String describe() {
+      return percent() + " % of " + Sizes.format(total);
+    }
+  }
+
+  /** Parses the agent's report. The result is unknown if the report is unreadable or outdated. */
+  public static NodeUsage parse(String text, Instant now) {
+    Map<String, Long> values = new TreeMap<>();
+    text.lines()
+        .map(line -> line.split("=", 2))
+        .filter(pair -> pair.length == 2 && Digits.isNumber(pair[1], 18))
+        .forEach(pair -> values.put(pair[0], Long.parseLong(pair[1])));
+    if (values.getOrDefault("time", 0L) < now.minus(MAX_AGE).getEpochSecond()) {
+      return UNKNOWN;
+    }
+    return new NodeUsage(
+        toSpace(withPrefix(values, "heap.")),
+        toSpace(withPrefix(values, "disk.")),
+        withPrefix(values, "connections.listener."),
+        withPrefix(values, "connections.address."),
+        Optional.ofNullable(values.get("producerIds")),
+        withPrefix(values, "producerIds.topic."));
+  }
+
+  private static Map<String, Long> withPrefix(Map<String, Long> values, String prefix) {
+    Map<String, Long> selected = new TreeMap<>();
+    values.forEach((key, value) -> {
+      if (key.startsWith(prefix)) {
+        selected.put(key.substring(prefix.length()), value);
+      }
+    });
+    return selected;
+  }
+
+  private static Optional<Space> toSpace(Map<String, Long> values) {
+    long total = values.getOrDefault("total", 0L);
+    return Optional.ofNullable(values.get("used"))
+        .filter(used -> total > 0)
+        .map(used -> new Space(used, total));
+  }
+
+  /** Returns the number of connections to all listeners. */
+  public Optional<Long> connections() {
+    return connectionsByListener.values().stream().reduce(Long::sum);
+  }
+
+  NodeUsage withFallbackDisk(Optional<Space> fallback) {
+    return new NodeUsage(
+        heap,
+        disk.or(() -> fallback),
+        connectionsByListener,
+        connectionsByAddress,
+        producerIds,
+        producerIdsByTopic);
+  }
+}
