@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.runbook;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Classpath;
@@ -33,7 +34,7 @@ class GroupTypesAllReleasesTest {
         nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
       """;
 
-  /** Reads one record as a member of each group, and then leaves the groups. */
+  /** Reads one record as a member of each group, and stops when its file is deleted. */
   private static final String MEMBERS = """
       import java.time.Duration;
       import java.util.*;
@@ -59,6 +60,11 @@ class GroupTypesAllReleasesTest {
               "bootstrap.servers", server, "application.id", "billing", "group.protocol", "streams", "state.dir", args[0])));
           streams.start();
           read.await();
+          java.io.File running = new java.io.File(args[0], "running");
+          running.createNewFile();
+          while (running.exists()) {
+            Thread.sleep(100);
+          }
           streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
           System.exit(0);
         }
@@ -67,6 +73,8 @@ class GroupTypesAllReleasesTest {
 
   @TempDir
   private Path directory;
+
+  private Process members;
 
   @Reproduces(
       value = {},
@@ -82,18 +90,20 @@ class GroupTypesAllReleasesTest {
       assertFinds("workers +Share", groups);
       assertFinds("billing +Streams", groups);
 
-      String preview = page.findBlock("--dry-run");
+      String preview = page.findBlock("--to-earliest");
       String describe = page.findBlock("--describe");
       String steps = preview + preview.replace("--dry-run", "--execute") + describe;
       String share =
           kubectl.run(page.findBlock("kafka-share-groups") + steps.replace("billing", "workers"));
       assertFinds("workers +orders +0 +0 +" + records, share);
 
-      steps += page.findBlock("--to-offset") + describe.strip() + " --verbose";
-      String streams = kubectl.run(
-          page.findBlock("kafka-streams-groups") + steps.replace("--topic", "--input-topic"));
-      assertFinds("billing +orders +0 +" + records, streams);
-      assertFinds("billing +orders +0 +5 .* " + (records - 5), streams);
+      String tool = page.findBlock("kafka-streams-groups");
+      assertFinds("OFFSET-LAG\\s+billing +orders +0 +\\d+", kubectl.run(tool + describe));
+      Files.delete(directory.resolve("running"));
+      assertEquals(0, members.waitFor());
+      String skip = preview + page.findBlock("--to-offset");
+      assertFinds("billing +orders +0 +0", kubectl.run(tool + skip.replace("--topic", "--input-topic")));
+      assertFinds("billing +orders +0 +5", kubectl.run(tool + page.findBlock("--to-current")));
     }
   }
 
@@ -113,13 +123,13 @@ class GroupTypesAllReleasesTest {
             .run(null, null, null, "-proc:none", "-cp", classPath, source.toString()));
     jars.add(directory);
     Path log = directory.resolve("members.log");
-    Process members = cluster.launchProgram(jars, "Members", List.of(directory.toString()), log);
+    members = cluster.launchProgram(jars, "Members", List.of(directory.toString()), log);
     int records = client.produce("orders", 10);
-    while (!members.waitFor(1, TimeUnit.SECONDS)) {
+    while (!Files.exists(directory.resolve("running"))) {
+ assertFalse(members.waitFor(1, TimeUnit.SECONDS), Files.readString(log));
       assertTrue(records < 200, Files.readString(log));
       records += client.produce("orders", 1);
     }
-    assertEquals(0, members.exitValue(), Files.readString(log));
     return records;
   }
 
