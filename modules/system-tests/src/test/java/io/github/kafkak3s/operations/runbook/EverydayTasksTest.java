@@ -54,7 +54,8 @@ class EverydayTasksTest {
       String function = groups.findBlock("kafka-consumer-groups");
       String describe = groups.findBlock("--describe");
       String reset = groups.findBlock("--to-earliest", "--dry-run", "--execute");
-      assertEquals(0, totalLag(kubectl.run(function + groups.findBlock("--to-earliest") + describe)));
+      assertEquals(
+          0, totalLag(kubectl.run(function + groups.findBlock("--to-earliest") + describe)));
       // The reset rewinds both partitions, and the skip then moves only partition 0, to offset 5.
       assertEquals(
           RECORDS - 5,

@@ -102,7 +102,8 @@ class GroupTypesAllReleasesTest {
       Files.delete(directory.resolve("running"));
       assertEquals(0, members.waitFor());
       String skip = preview + page.findBlock("--to-offset");
-      assertFinds("billing +orders +0 +0", kubectl.run(tool + skip.replace("--topic", "--input-topic")));
+      assertFinds(
+          "billing +orders +0 +0", kubectl.run(tool + skip.replace("--topic", "--input-topic")));
       assertFinds("billing +orders +0 +5", kubectl.run(tool + page.findBlock("--to-current")));
     }
   }
@@ -126,7 +127,7 @@ class GroupTypesAllReleasesTest {
     members = cluster.launchProgram(jars, "Members", List.of(directory.toString()), log);
     int records = client.produce("orders", 10);
     while (!Files.exists(directory.resolve("running"))) {
- assertFalse(members.waitFor(1, TimeUnit.SECONDS), Files.readString(log));
+      assertFalse(members.waitFor(1, TimeUnit.SECONDS), Files.readString(log));
       assertTrue(records < 200, Files.readString(log));
       records += client.produce("orders", 1);
     }
