@@ -1,0 +1,3 @@
+spec:
+  users:
+    billing: {reads: [invoices], writes: [orders], groups: [probe]}

@@ -1,0 +1,8 @@
+def log = new File(basedir, 'build.log').text
+assert log.contains('Tests run: 2, Failures: 0, Errors: 0, Skipped: 0')
+assert log =~ /Stopped the brokers\R/
+
+// The first lines of application.properties are the recipe in the manual.
+def page = new File(basedir, '../../../../docs/spring-boot.md').text
+new File(basedir, 'src/main/resources/application.properties').readLines().takeWhile { it }.each { assert page.contains(it) }
+true
