@@ -10,7 +10,8 @@ public enum Level implements Version {
   READINESS_AGENT,
   CERTIFICATE_RELOAD,
   PROGRAM_CONFIG_MAPS,
-  LIVE_READINESS;
+  LIVE_READINESS,
+  OVERLOAD_PROTECTION;
 
   public static Level ofNumber(int number) {
     return values()[number - 1];
