@@ -115,11 +115,10 @@ final class ControllerHandshake {
   }
 
   /** Connects a socket to a controller, with timeouts. */
-  static Socket connect(Socket socket, String address) throws IOException {
+  private static void connect(Socket socket, String address) throws IOException {
     InetAddress host = InetAddress.getByName(host(address));
     socket.connect(new InetSocketAddress(host, port(address)), CONNECT_MILLIS);
     socket.setSoTimeout(READ_MILLIS);
-    return socket;
   }
 
   private static HandshakeReply parseAnswer(String address, String answer) {
@@ -139,7 +138,7 @@ final class ControllerHandshake {
     return address.substring(0, address.lastIndexOf(':'));
   }
 
-  private static int port(String address) {
+  static int port(String address) {
     return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
   }
 }

@@ -22,14 +22,14 @@ public enum BundledProgram {
   NODE(
       "node",
       Part.NODE_JAR,
-      ProgramVersion.ONE_PASS,
+      ProgramVersion.DECLARED_RESTRICTIONS,
       "runs in Kafka's pods. It decides whether a controller may format an empty disk, reports",
       "readiness as a Java agent, and replaces Kafka's SSL engine factory to reload certificates."),
 
   PROVISION(
       "provision",
       Part.PROVISIONER,
-      ProgramVersion.MEMORY,
+      ProgramVersion.DECLARED_RESTRICTIONS,
       "is the provisioner. It applies the topics, users and ACLs of kafka.yaml to the cluster",
       "through Kafka's Admin API."),
 

@@ -24,7 +24,10 @@ public enum ProgramVersion implements Version {
   FIRST_WATCHER,
 
   /** The provisioner keeps a memory in Kafka, and large programs are split into several jars. */
-  MEMORY;
+  MEMORY,
+
+  /** The provisioner enforces more declared restrictions, and the agent watches the heap. */
+  DECLARED_RESTRICTIONS;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];
