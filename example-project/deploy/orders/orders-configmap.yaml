@@ -49,6 +49,12 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
+    max.connections=3000
+    max.connections.per.ip=900
+    connection.failed.authentication.delay.ms=1000
+    connections.max.reauth.ms=600000
+    producer.id.expiration.ms=3600000
+    log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=536870912
     log.retention.hours=72
   orders-1.properties: |
@@ -85,6 +91,12 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
+    max.connections=3000
+    max.connections.per.ip=900
+    connection.failed.authentication.delay.ms=1000
+    connections.max.reauth.ms=600000
+    producer.id.expiration.ms=3600000
+    log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=536870912
     log.retention.hours=72
   orders-2.properties: |
@@ -121,6 +133,12 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
+    max.connections=3000
+    max.connections.per.ip=900
+    connection.failed.authentication.delay.ms=1000
+    connections.max.reauth.ms=600000
+    producer.id.expiration.ms=3600000
+    log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=536870912
     log.retention.hours=72
   client.properties: |

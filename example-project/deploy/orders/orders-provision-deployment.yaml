@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          fafd863ade3b0eaf4c209515535875b0faca0a22f3e136cfe1cfa9cedf23a339
+          a025f181d498b2d693c7fcfbbfedd76c9dfbaea5baf9943e73a2eac4a43a0732
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=8527bbf81d
+            - orders=e55df025b4
           resources:
             requests:
               cpu: 20m

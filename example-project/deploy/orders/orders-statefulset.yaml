@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 8527bbf81d
-    kafka-k3s/defaults: "9"
+    kafka-k3s/rollout: e55df025b4
+    kafka-k3s/defaults: "10"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
@@ -42,7 +42,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 167f13b7346ce341beae3e74512ec8acf9be23001df251e28c1a3ea870f29d65
+        kafka-k3s/config-sha256: 6f3cdc60b404105d23856a097bf6742495e80cada6fcd680cc39bb019e7c26ef
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -129,7 +129,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
             - CLASSPATH=/etc/kafka-k3s/node.jar
             - /opt/kafka/bin/kafka-server-start.sh
           args:
@@ -174,11 +174,15 @@ spec:
             timeoutSeconds: 10
             failureThreshold: 2
           livenessProbe:
-            tcpSocket:
-              port: replication-tls
+            exec:
+              command:
+                - /bin/bash
+                - -c
+                - ": </dev/tcp/127.0.0.1/9094 || exit 1; [ ! -f /tmp/readiness ] || [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || { echo \"Kafka's JVM has been frozen for a minute\"; exit 1; }"
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 30
             failureThreshold: 6
+            terminationGracePeriodSeconds: 30
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

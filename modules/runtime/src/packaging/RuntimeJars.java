@@ -70,7 +70,7 @@ public final class RuntimeJars {
   private static final int DIGEST_BYTES_IN_NAME = 8;
 
   private static final Map<String, String> MANIFEST_ATTRIBUTES =
-      Map.of("node", "Premain-Class: io.github.kafkak3s.node.ReadinessAgent\r\n");
+      Map.of("node", "Premain-Class: io.github.kafkak3s.node.NodeAgent\r\n");
 
   /**
    * The timestamp of every jar entry. A zip file stores local time, so a fixed local time gives the

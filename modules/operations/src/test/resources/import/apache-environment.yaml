@@ -33,6 +33,10 @@ spec:
 #>   - The new cluster has no Service for kafka-svc:9092. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).

@@ -39,6 +39,10 @@ spec:
 #>   - The new cluster has no Service for kafka-headless:9092, kafka-headless:9094. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
+#>   - max.connections was 2147483647 and is now 6000.
+#>   - max.connections.per.ip was 2147483647 and is now 1800.
+#>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
 #>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more updates (KK4013).

@@ -55,9 +55,15 @@ spec:
 #> Clients must change:
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
+#>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - create.topics was set and is now unset.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - zookeeper.connect was zookeeper:2181 and is now unset (KK3010).

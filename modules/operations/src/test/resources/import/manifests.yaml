@@ -33,6 +33,11 @@ spec:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
+#>   - queued.max.request.bytes was -1 and is now 106954752.
 #>   - The Kafka version was unknown and is now 4.4.0.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The image confluentinc/cp-kafka:latest was replaced, because its tag names no Kafka release. This is the newest supported release (KK9001).

@@ -35,6 +35,11 @@ spec:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
+#>   - queued.max.request.bytes was -1 and is now 106954752.
 #>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
 #>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
 #>   - transaction.state.log.min.isr was 2 and is now 1.

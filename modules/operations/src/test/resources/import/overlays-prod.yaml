@@ -38,7 +38,11 @@ spec:
 #> Other differences:
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
+#>   - max.connections was 2147483647 and is now 6000.
+#>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - min.insync.replicas was 1 and is now 2.
+#>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
 #>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
 #>   - Fields that were not imported from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].

@@ -53,9 +53,15 @@ spec:
 #>   - The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to kafka-bootstrap:9095.
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
+#>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).

@@ -61,10 +61,15 @@ spec:
 #>   - Passwords were not imported. Each client gets the permissions that are listed under users.
 #>   - networkPolicy.clients has only the pods that every old listener admitted by namespace name and pod labels. Add any other clients, or they cannot connect.
 #> Other differences:
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
+#>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - max.connections was 2147483647 and is now 18000.
+#>   - max.connections.per.ip was 2147483647 and is now 5400.
 #>   - metrics.plugin.password was set and is now unset.
 #>   - metrics.plugin.place was set and is now unset.
 #>   - offsets.topic.replication.factor was 3 and is now 1.
+#>   - producer.id.expiration.ms was 86400000 and is now 21600000.
 #>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
 #>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
 #>   - transaction.state.log.min.isr was 2 and is now 1.

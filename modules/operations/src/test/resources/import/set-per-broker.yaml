@@ -35,6 +35,10 @@ spec:
 #>   - The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - Fields that were not imported from StatefulSet kafka1: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka2: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka3: metadata.labels.cluster.

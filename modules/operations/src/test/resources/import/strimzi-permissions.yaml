@@ -71,9 +71,15 @@ spec:
 #> Other differences:
 #>   - Topics whose replicationFactor was 1 and is now 3: Audit_Log, hr-salaries.
 #>   - Topics whose message.format.version was set and is now unset (KK3103): Audit_Log.
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
+#>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - Fields that were not imported from Kafka bus: kafka.listeners[web].authentication, kafka.listeners[web].configuration.class, kafka.rack.
 #>   - Fields that were not imported from KafkaNodePool dual: storage.deleteClaim.

@@ -53,8 +53,14 @@ spec:
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #>   - Passwords were not imported. Each client gets the permissions that are listed under users.
 #> Other differences:
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
+#>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - Fields that were not imported from Kafka shop: kafka.listeners[sso].authentication.maxSecondsWithoutReauthentication.

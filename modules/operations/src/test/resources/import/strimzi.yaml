@@ -36,5 +36,10 @@ spec:
 #>   - The new cluster has no Service for my-cluster-kafka-bootstrap:9092, my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or my-cluster-bootstrap:9092.
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
+#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - max.connections was 2147483647 and is now 3000.
+#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.

@@ -144,6 +144,7 @@ class PackageDependenciesTest {
           ROOT_PACKAGE_PREFIX + "forward..",
           ROOT_PACKAGE_PREFIX + "program..",
           "org.apache.kafka..",
+          "com.fasterxml.jackson..",
           "org.slf4j..", // SLF4J is allowed because Kafka's client library depends on it.
           "java..",
           "javax..");

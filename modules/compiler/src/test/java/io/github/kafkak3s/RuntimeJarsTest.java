@@ -77,10 +77,10 @@ class RuntimeJarsTest {
   }
 
   @Test
-  void nodeJarDeclaresReadinessAgent() throws IOException {
+  void nodeJarDeclaresAgent() throws IOException {
     try (JarInputStream jar = open(BundledProgram.NODE.jar())) {
       assertEquals(
-          "io.github.kafkak3s.node.ReadinessAgent",
+          "io.github.kafkak3s.node.NodeAgent",
           jar.getManifest().getMainAttributes().getValue("Premain-Class"));
     }
   }

@@ -112,7 +112,8 @@ class ReleasedBundlesTest {
         case PATCHED_VARIABLE_CASE, "drill" -> Level.READINESS_AGENT;
         case END_TO_END_CASE -> Level.CERTIFICATE_RELOAD;
         case BACKUP_CASE, SEVERAL_POOLS_CASE -> Level.PROGRAM_CONFIG_MAPS;
-        case UNATTENDED_CASE, "backup-without-topics", "upgrade", "memory" -> Level.LIVE_READINESS;
+        case UNATTENDED_CASE, "backup-without-topics", "upgrade", "memory", "overload" ->
+          Level.LIVE_READINESS;
         default -> Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));

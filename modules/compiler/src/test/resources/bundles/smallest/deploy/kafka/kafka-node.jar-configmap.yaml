@@ -14,6 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 24510be859df2dcfe1bcc9d2c48b70421093ae7846b2cd59a855019a10125961
+    kafka-k3s/jar-sha256: 34f028e7f3312adb4f6995e15f78990691d29809578532fffbca7170b5e826e6
+    kafka-k3s/program-version: "7"
 binaryData:
   node.jar: BASE64

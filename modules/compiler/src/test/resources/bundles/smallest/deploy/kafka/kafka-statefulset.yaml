@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "9"
+    kafka-k3s/defaults: "10"
 spec:
   serviceName: kafka
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 6376f0f74a88a776c9180ae2cd5fc4e5759a3dc397ad9ac6a1a531d8b8db70f3
+        kafka-k3s/config-sha256: 7806b730f09ae84dd2a2ad7cb6cfb0f723315186ed99e880428250ed657baaac
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
@@ -124,7 +124,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties
@@ -165,11 +165,15 @@ spec:
             timeoutSeconds: 10
             failureThreshold: 2
           livenessProbe:
-            tcpSocket:
-              port: replication
+            exec:
+              command:
+                - /bin/bash
+                - -c
+                - ": </dev/tcp/127.0.0.1/9091 || exit 1; [ ! -f /tmp/readiness ] || [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || { echo \"Kafka's JVM has been frozen for a minute\"; exit 1; }"
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 30
             failureThreshold: 6
+            terminationGracePeriodSeconds: 30
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * could confirm that all disks are empty.
  */
 public final class EmptyDisk {
-  private static final String METADATA_LOG_DIRECTORY = "__cluster_metadata-0";
+  static final String METADATA_LOG_DIRECTORY = "__cluster_metadata-0";
   private static final long PAUSE_MILLIS = 500;
 
   /**

@@ -91,7 +91,7 @@ public final class ClusterResolver {
     Optional<Image> image = ImageResolver.resolve(spec.value(KafkaSpec.IMAGE), release, findings);
     KafkaRelease running = ImageResolver.releaseInImage(spec.value(KafkaSpec.IMAGE), release);
     OptionCatalogue catalogue = catalogues.of(running);
-    OptionChecks checks = new OptionChecks(catalogue, findings);
+    OptionChecks checks = new OptionChecks(catalogue, listeners, findings);
     checks.check(spec.value(KafkaSpec.CONFIG));
     for (Located<PoolSpec> pool : spec.value(KafkaSpec.NODE_POOLS).values()) {
       checks.check(pool.value().value(PoolSpec.CONFIG));

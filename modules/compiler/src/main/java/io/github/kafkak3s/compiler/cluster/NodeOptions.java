@@ -29,6 +29,7 @@ record NodeOptions(
     Optional<String> zone,
     Storage storage,
     Map<String, String> retention,
+    Map<String, String> clientLimits,
     Map<String, String> config,
     Replication replication) {
   /** Merges {@code spec.config} with a pool's config. The pool's values take precedence. */
@@ -101,6 +102,7 @@ record NodeOptions(
       options.put("auto.create.topics.enable", "false");
     }
     options.putAll(replication.options());
+    options.putAll(clientLimits);
     options.putAll(retention);
     options.putAll(config);
     if (security.isPresent()) {

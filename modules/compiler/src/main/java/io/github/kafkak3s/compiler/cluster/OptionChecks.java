@@ -7,12 +7,16 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaOption;
+import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.OptionStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +24,23 @@ import java.util.regex.Pattern;
  * Validates the properties under {@code config:} against the Kafka release's definitions, because
  * Kafka silently ignores many mistakes.
  */
-record OptionChecks(OptionCatalogue catalogue, Findings findings) {
+record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Findings findings) {
+  /** The limits that Kafka reads for each listener. */
+  private static final Set<String> LISTENER_LIMITS = Set.of(
+      "max.connections",
+      "max.connection.creation.rate",
+      "connections.max.reauth.ms",
+      "num.network.threads");
+
+  /** The limits that Kafka ignores after a listener prefix. */
+  private static final Set<String> BROKER_LIMITS = Set.of(
+      "max.connections.per.ip",
+      "max.connections.per.ip.overrides",
+      "connections.max.idle.ms",
+      "connection.failed.authentication.delay.ms",
+      "queued.max.request.bytes",
+      "socket.request.max.bytes");
+
   private static final Pattern UNSUPPORTED_MECHANISM =
       Pattern.compile("\\bsasl\\.(?:kerberos\\.|(?:enabled\\.mechanisms|mechanism\\.[a-z.]+)="
           + "(?:.*,)?\\s*(PLAIN|GSSAPI|SCRAM-SHA-256)\\s*(?:,|$))");
@@ -33,6 +53,12 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   }
 
   private void checkProperty(String name, Option option, Map<String, String> file) {
+    String withoutPrefix =
+        ListenerOption.parse(name).map(ListenerOption::option).orElse("");
+    if (LISTENER_LIMITS.contains(withoutPrefix) || BROKER_LIMITS.contains(withoutPrefix)) {
+      checkListenerLimit(name, withoutPrefix, option);
+      return;
+    }
     String field = ComputedOptions.controllingFieldOf(name).orElse(null);
     if (field != null) {
       reportComputedProperty(
@@ -46,6 +72,29 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       case WITHOUT_EFFECT, REMOVED -> report(CompilerRules.REMOVED_OPTION, option, status);
       case MISPLACED -> reportMisplacedProperty(name, option, status);
       case LATER, UNKNOWN -> report(CompilerRules.UNKNOWN_OPTION, option, status);
+    }
+  }
+
+  private void checkListenerLimit(String name, String limit, Option option) {
+    List<String> validNames = listeners.stream()
+        .map(each -> ListenerOption.prefix(each.name()) + limit)
+        .toList();
+    if (BROKER_LIMITS.contains(limit)) {
+      findings.add(new Finding(
+          CompilerRules.MISPLACED_PROPERTY,
+          Severity.ERROR,
+          option.keyLocation(),
+          "Kafka ignores \"%s\", because this limit applies to the whole broker".formatted(name),
+          "rename the property to " + limit));
+    } else if (validNames.contains(name)) {
+      checkValue(catalogue.findBrokerProperty(limit).orElseThrow(), name, option);
+    } else {
+      findings.add(new Finding(
+          CompilerRules.UNKNOWN_OPTION,
+          Severity.ERROR,
+          option.keyLocation(),
+          "Kafka ignores \"%s\", because no listener has this name in lower case".formatted(name),
+          "rename the property to one of " + String.join(", ", validNames)));
     }
   }
 

@@ -206,6 +206,8 @@ record PoolResolver(
             storage,
             replication.defaultTopicReplicasPerBroker(config, brokers))
         : Map.of();
+    Pool.Resources resources =
+        new ResourceResolver(pool, findings).resolve(numbered.roles().contains(Role.BROKER));
     NodeOptions options = new NodeOptions(
         file.name(),
         security,
@@ -215,6 +217,7 @@ record PoolResolver(
         pool.optionalValue(PoolSpec.ZONE),
         storage,
         retention,
+        clientLimits(numbered, resources, config),
         config,
         replication);
     List<ClusterNode> nodes = new ArrayList<>();
@@ -232,15 +235,32 @@ record PoolResolver(
         List.copyOf(nodes),
         storage,
         replication,
-        new ResourceResolver(pool, findings).resolve(numbered.roles().contains(Role.BROKER)),
+        resources,
         jvmOptions(numbered));
+  }
+
+  private Map<String, String> clientLimits(
+      PoolWithNodeIds pool, Pool.Resources resources, Map<String, String> config) {
+    if (!pool.roles().contains(Role.BROKER) || !versions.has(Feature.CLIENT_LIMITS)) {
+      return Map.of();
+    }
+    BrokerConfig declared = new BrokerConfig(config, catalogue);
+    return new ClientLimits(resources.heapMebibytes(), listeners, acceptsTokens(), declared)
+        .properties();
+  }
+
+  private boolean acceptsTokens() {
+    return security.isPresent() && listeners.stream().anyMatch(security.get()::acceptsTokens);
   }
 
   private List<String> jvmOptions(PoolWithNodeIds pool) {
     List<String> options = new ArrayList<>();
-    if (pool.roles().contains(Role.BROKER)
-        && security.isPresent()
-        && listeners.stream().anyMatch(security.get()::acceptsTokens)) {
+    if (versions.has(Feature.JVM_RECOVERY)) {
+      // Kafka catches the error, and would keep running without the threads that it has hit.
+      options.add("-XX:+ExitOnOutOfMemoryError");
+      options.add("-Dkafka-k3s.recovery=true");
+    }
+    if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());
     }
     options.addAll(Located.withoutLocations(pool.spec().value(PoolSpec.JVM_OPTIONS)));

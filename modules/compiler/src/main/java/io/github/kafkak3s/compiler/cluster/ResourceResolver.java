@@ -21,10 +21,7 @@ import java.util.regex.Pattern;
 
 /** Resolves a pool's CPU, memory and heap settings. */
 record ResourceResolver(PoolSpec pool, Findings findings) {
-  /**
-   * The minimum heap in MiB. With less, a broker exits at startup because the log cleaner needs a
-   * 128 MiB buffer.
-   */
+  /** The minimum of the default heap size, in MiB. */
   private static final int MIN_HEAP_MIB = 256;
 
   /**

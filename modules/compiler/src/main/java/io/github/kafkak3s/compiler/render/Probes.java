@@ -11,12 +11,13 @@ import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
+import java.util.List;
 
 /**
  * Renders the probes of a Kafka pod. The startup and liveness probes connect to a listener port: a
  * broker opens its replication port once the controllers have unfenced it, and a controller opens
  * its port regardless of quorum state. The readiness probe reads the status that the readiness
- * agent writes.
+ * agent writes, and the liveness probe also checks the age of that status.
  */
 public final class Probes {
   /**
@@ -39,6 +40,15 @@ public final class Probes {
 
   /** The file to which the readiness agent writes the Kafka node's readiness. */
   public static final String READINESS_FILE = MountPaths.TMP + "/readiness";
+
+  /**
+   * The liveness check: the port is open, and the agent has recently touched its file. The agent
+   * does that in a thread of its own, whatever the state of Kafka. If a patch has removed the
+   * agent, there is no file.
+   */
+  private static final String LIVENESS_SCRIPT = ": </dev/tcp/127.0.0.1/%2$s || exit 1;"
+      + " [ ! -f %1$s ] || [ $((`date +%%s` - `date -r %1$s +%%s`)) -lt 60 ]"
+      + " || { echo \"Kafka's JVM has been frozen for a minute\"; exit 1; }";
 
   private Probes() {}
 
@@ -96,7 +106,17 @@ public final class Probes {
 
   /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */
   static Probe livenessProbe(Cluster cluster, Pool pool) {
-    return tcpProbe(portName(cluster, pool), 10, 5, 6);
+    if (!cluster.has(Feature.JVM_RECOVERY)) {
+      return tcpProbe(portName(cluster, pool), 10, 5, 6);
+    }
+    // A TCP probe is not enough, because the kernel accepts connections for a frozen process.
+    String script =
+        LIVENESS_SCRIPT.formatted(READINESS_FILE, probedListener(cluster, pool).port());
+    Probe probe = new Probe();
+    probe.setExec(new ExecAction(List.of("/bin/bash", "-c", script)));
+    // A frozen JVM ignores SIGTERM.
+    probe.setTerminationGracePeriodSeconds(30L);
+    return applyTimings(probe, 10, 30, 6);
   }
 
   /** Returns a TCP probe for a named port. */
@@ -117,8 +137,12 @@ public final class Probes {
   }
 
   private static String portName(Cluster cluster, Pool pool) {
+    return probedListener(cluster, pool).portName();
+  }
+
+  private static Listener probedListener(Cluster cluster, Pool pool) {
     Listener.Purpose purpose =
         pool.has(Role.BROKER) ? Listener.Purpose.BROKERS : Listener.Purpose.CONTROLLERS;
-    return cluster.listenersFor(purpose).get(0).portName();
+    return cluster.listenersFor(purpose).get(0);
   }
 }

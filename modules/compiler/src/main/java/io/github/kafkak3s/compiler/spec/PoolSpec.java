@@ -56,7 +56,7 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
           "-[^\\s$\\p{Cntrl}]+")),
       List.of(),
       "none",
-      "Additional JVM options, such as -XX:+ExitOnOutOfMemoryError.");
+      "Additional JVM options, such as -XX:MaxGCPauseMillis=50.");
   public static final Field<PoolSpec, Map<String, Option>> CONFIG = SECTION_TYPE.optional(
       "config",
       FieldTypes.CONFIG_PROPERTIES,

@@ -73,6 +73,15 @@ public enum Feature {
               "A pool with spread: preferred or none can share Kubernetes nodes with the other pools.")
           .fixes(
               "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.")),
+  CLIENT_LIMITS(
+      pods(Level.OVERLOAD_PROTECTION)
+          .effect(
+              "Brokers limit client connections and forget idle producers sooner (docs/faulty-clients.md).")
+          .fixes(
+              "One application that leaks connections or producers can fill the heaps of all brokers.")),
+  JVM_RECOVERY(pods(Level.OVERLOAD_PROTECTION)
+      .effect("Kafka restarts if its JVM is out of memory or frozen.")
+      .fixes("A broker that is out of memory or frozen is not restarted.")),
 
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(

@@ -138,7 +138,8 @@ class PodTemplateTest {
     assertEquals(
         List.of(
             "KAFKA_OPTS=-XX:-UseG1GC -javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME)"
-                + ".properties,/tmp/readiness -XX:+UseZGC -Da=b",
+                + ".properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError"
+                + " -Dkafka-k3s.recovery=true -XX:+UseZGC -Da=b",
             "/opt/kafka/bin/kafka-server-start.sh"),
         command.subList(command.size() - 2, command.size()));
   }

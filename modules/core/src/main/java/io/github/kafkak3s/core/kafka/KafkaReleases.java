@@ -81,6 +81,8 @@ public final class KafkaReleases {
     SHARE_GROUPS_BY_DEFAULT("4.2"),
     /** {@code kafka-cluster} accepts {@code --command-config}, as all other tools do. */
     COMMAND_CONFIG("4.2"),
+    /** The buffer of an invalid request returns to the memory pool (KAFKA-20302). */
+    RELEASES_INVALID_REQUESTS("4.3"),
     /** The OAuth token validator requires an expected issuer and audience. */
     OAUTH_EXPECTED_CLAIMS("4.4");
 

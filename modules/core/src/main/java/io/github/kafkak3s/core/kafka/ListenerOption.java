@@ -20,7 +20,7 @@ public record ListenerOption(String option) {
   }
 
   /** Parses a property name; empty if it is not a per-listener property. */
-  static Optional<ListenerOption> parse(String name) {
+  public static Optional<ListenerOption> parse(String name) {
     if (!name.startsWith(PREFIX)) {
       return Optional.empty();
     }
