@@ -358,6 +358,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     assertFalse(objects.isEmpty(), "there are no workloads");
     history.observe(objects);
     return objects.stream()
+        .filter(each -> !each.at("/status/phase").asString("").equals("Succeeded"))
         .filter(each ->
             each.path("kind").asString().equals("Pod") ? !isReady(each) : !isRolledOut(each))
         .map(each ->

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.loopback;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import java.io.IOException;
@@ -67,6 +68,12 @@ public final class BareNode {
   public BareNode configureJvm(String kafkaOpts) {
     environment = Map.of("JDK_JAVA_OPTIONS", kafkaOpts);
     return this;
+  }
+
+  /** Returns the JVM option that runs {@code node.jar} as an agent of this node. */
+  public String agentJvmOption() {
+    return "-javaagent:" + CaseFiles.runtimeJar("node") + "=" + propertiesFile() + ","
+        + directory.resolve("readiness");
   }
 
   /** Uses another Kafka release for subsequent starts. */

@@ -269,6 +269,11 @@ public final class GeneratedCluster implements AutoCloseable {
     return options;
   }
 
+  /** Returns a pod's config as generated, without the settings that speed up tests. */
+  public PropertiesLines generatedConfig(String pod) throws IOException {
+    return new PropertiesLines(Files.readAllLines(mountedPath("k3s/" + pod + ".properties")));
+  }
+
   public Path volumeDirectory(String pod) throws IOException {
     Path volumes = machine.directory().resolve(pod).resolve("volumes");
     return Files.createDirectories(volumes).resolve("data");
@@ -388,12 +393,13 @@ public final class GeneratedCluster implements AutoCloseable {
 
   /**
    * Installs a certificate for the Kafka nodes that is signed by {@code signer}, and makes the
-   * nodes trust the given CAs.
+   * nodes trust the given CAs. The certificate is also valid for their IP addresses.
    */
   public void installCertificate(CertificateAuthority signer, CertificateAuthority... trustedCas)
       throws Exception {
+    List<String> addresses = pods.stream().map(this::address).toList();
     TlsIdentity identity =
-        signer.issue(subjectWithCommonName(cluster.name()), cluster.hostNames(), List.of());
+        signer.issue(subjectWithCommonName(cluster.name()), cluster.hostNames(), addresses);
     writeMountedFile("k3s-tls/tls.crt", identity.chainPem());
     writeMountedFile("k3s-tls/tls.key", identity.keyPem(Optional.empty()));
     writeMountedFile("k3s-tls/ca.crt", toPemCertificates(trustedCas));

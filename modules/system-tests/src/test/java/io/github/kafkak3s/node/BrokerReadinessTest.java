@@ -120,7 +120,7 @@ class BrokerReadinessTest {
         .with("ssl.truststore.type", "PEM")
         .with("ssl.truststore.location", truststore.toString()));
     String reason = check.reasonNotReady().orElseThrow();
-    assertTrue(reason.matches("kafka-0 does not respond: .*SSLHandshakeException.*"), reason);
+    assertTrue(reason.matches("kafka-0 does not respond: .*SSL handshake failed: PKIX.*"), reason);
     TlsFiles.writeTruststore(directory, ca);
     assertEquals(READY, check.reasonNotReady());
   }

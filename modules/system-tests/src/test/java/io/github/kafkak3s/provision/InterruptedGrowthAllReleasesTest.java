@@ -54,7 +54,7 @@ class InterruptedGrowthAllReleasesTest {
    * the leader's ID, but not its address. After a restart, it exits on the leader's first response.
    */
   @Test
-  void nodeThatRestartsBeforeQuorumIsDynamicJoinsAfterLeaderRestarts() throws Exception {
+  void nodeThatRestartsBeforeQuorumIsDynamicJoinsOnlyWithAgent() throws Exception {
     String release = SampleBundles.RELEASE;
     String three = yaml(release, 3);
     try (GeneratedCluster cluster = GeneratedCluster.forScaleUp(release, yaml(release, 1), three)) {
@@ -68,13 +68,13 @@ class InterruptedGrowthAllReleasesTest {
           cluster.node("kafka-1").awaitLog("Unable to register the broker").kill();
 
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
-      for (int restart = 0; restart < 3; restart++) {
-        BareNode.ProcessResult exit = added.start().awaitExit();
-        assertTrue(exit.failedWith("Expected to be Follower"), exit::toString);
-      }
+      BareNode.ProcessResult exit = added.start().awaitExit();
+      assertTrue(exit.failedWith("Expected to be Follower"), exit::toString);
 
-      cluster.node("kafka-0").stop().start();
-      added.start();
+      added
+          .configureJvm("-Dkafka-k3s.recovery=true " + added.agentJvmOption())
+          .start()
+          .awaitLog("Removed the leader");
       client.awaitQuorum(2, 2);
       cluster.startNewPods(List.of("kafka-2"));
       program.join();
