@@ -51,10 +51,14 @@ class UpgradeMojoTest extends GitProjectCases {
         output,
         "keeps manual lockouts",
         "configmap/kafka-placement-program",
-        "provisioner.undeclaredUsers");
-    for (String irrelevant : List.of("-c mover", "Limitations", "PruneLast", "restarter: true")) {
+        "provisioner.undeclaredUsers",
+        "leaks connections or producers");
+    for (String irrelevant : List.of("-c mover", "certificate", "PruneLast", "restarter: true")) {
       assertFalse(output.contains(irrelevant), output);
     }
+    assertFalse(run(check).contains(warning));
+    MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
+    assertContainsAll(run(upgrade), "max.connections.per.ip not set -> 450");
     assertFalse(run(check).contains("this plugin has"));
     Map<String, String> upgraded = manifests();
     assertContainsAll(run(upgrade), "are up to date");

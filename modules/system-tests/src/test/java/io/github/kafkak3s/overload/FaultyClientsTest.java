@@ -8,7 +8,7 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The short version of {@link FaultyClientsAllReleasesTest}. Only the leak reaches its limit. */
+/** Runs several faulty clients beside a correct client. Only the leak reaches its limit. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
 class FaultyClientsTest {
