@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 
 /**
  * Lets only the newest provisioner pod write. A pod can outlive its replacement if its kubelet is
@@ -15,13 +16,27 @@ import java.util.Set;
  * <p>Each pod records the time of its first start in Kafka, and stops writing for good when it
  * finds a later time. Both facts are also kept in files, which survive a container restart. The
  * declared state plays no part, so a revert is like any other commit.
+ *
+ * <p>A later time at a pod's first contact can also come from a wrong clock. The pod then adds its
+ * own start, and waits. A newer pod that still runs removes that entry in its next pass.
  */
 final class Fence {
+  /** Whether a pod may write. */
+  enum Claim {
+    GRANTED,
+    PENDING,
+    SUPERSEDED
+  }
+
+  /** The passes of a waiting pod, which take over three of the other pod's one-minute intervals. */
+  private static final int PASSES_UNTIL_TAKEOVER = 20;
+
   private final Path startFile;
   private final Path recordedFile;
   private final Path supersededFile;
   private final Clock clock;
   private long startMillis;
+  private int pendingPasses;
 
   /**
    * Reads or sets the pod's first start.
@@ -42,9 +57,9 @@ final class Fence {
   }
 
   /** Returns whether this pod may write. If so, puts its start into the memory, without saving. */
-  boolean claim(Memory memory) throws IOException {
+  Claim claim(Memory memory) throws IOException, ExecutionException, InterruptedException {
     if (Files.exists(supersededFile)) {
-      return false;
+      return Claim.SUPERSEDED;
     }
     long latest = memory.subjects(Fact.POD_START).stream()
         .filter(Fence::isTime)
@@ -55,17 +70,39 @@ final class Fence {
       // A start in the future means that the predecessor's clock was ahead of this pod's clock.
       if (latest > clock.millis()) {
         saveStart(latest + 1);
+      } else if (latest > startMillis) {
+        return awaitLaterPod(memory);
       }
       Files.createFile(recordedFile);
     }
     if (latest > startMillis) {
-      Files.createFile(supersededFile);
-      return false;
+      return stopForGood();
     }
     String start = Long.toString(startMillis);
     memory.put(Fact.POD_START, start, "");
     memory.retain(Fact.POD_START, Set.of(start));
-    return true;
+    return Claim.GRANTED;
+  }
+
+  /** This pod keeps its earlier start, so it still yields if the other pod comes back. */
+  private Claim awaitLaterPod(Memory memory)
+      throws IOException, ExecutionException, InterruptedException {
+    String start = Long.toString(startMillis);
+    if (pendingPasses > 0 && memory.get(Fact.POD_START, start).isEmpty()) {
+      return stopForGood();
+    }
+    memory.put(Fact.POD_START, start, "");
+    if (pendingPasses >= PASSES_UNTIL_TAKEOVER) {
+      memory.retain(Fact.POD_START, Set.of(start));
+    }
+    memory.save();
+    pendingPasses++;
+    return Claim.PENDING;
+  }
+
+  private Claim stopForGood() throws IOException {
+    Files.createFile(supersededFile);
+    return Claim.SUPERSEDED;
   }
 
   private void saveStart(long millis) throws IOException {

@@ -83,9 +83,15 @@ final class Reconciler implements AutoCloseable {
     try {
       Admin admin = connection.open();
       Memory memory = Memory.read(admin);
-      if (mayWrite(memory)) {
+      Fence.Claim claim = claim(memory);
+      if (claim == Fence.Claim.GRANTED) {
         new Pass(admin, memory, changes, result).run();
         result.applied().addAll(changes.applied());
+      } else if (claim == Fence.Claim.PENDING) {
+        changes.report(
+            Subject.KAFKA,
+            Code.RETRYING,
+            "checking whether a provisioner pod with a later start time still runs");
       } else {
         changes.report(
             Subject.KAFKA,
@@ -107,7 +113,7 @@ final class Reconciler implements AutoCloseable {
   void moveReplicas() throws IOException, InterruptedException {
     try {
       Admin admin = connection.open();
-      if (mayWrite(Memory.read(admin))) {
+      if (claim(Memory.read(admin)) == Fence.Claim.GRANTED) {
         moves.runRound(admin);
       }
       moveError = Optional.empty();
@@ -117,8 +123,9 @@ final class Reconciler implements AutoCloseable {
     }
   }
 
-  private boolean mayWrite(Memory memory) throws IOException {
-    return fence.isEmpty() || fence.get().claim(memory);
+  private Fence.Claim claim(Memory memory)
+      throws IOException, ExecutionException, InterruptedException {
+    return fence.isEmpty() ? Fence.Claim.GRANTED : fence.get().claim(memory);
   }
 
   @Override
@@ -151,6 +158,7 @@ final class Reconciler implements AutoCloseable {
       Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
       if (liveUsers.isPresent()) {
         steps.apply(Subject.USERS, () -> liveUsers.get().grant(passwords, obstacle, log));
+        steps.apply(Subject.USERS, memory::save);
       }
       steps.apply(
           Subject.QUORUM,
@@ -171,6 +179,7 @@ final class Reconciler implements AutoCloseable {
       live.addRevocations();
       result.undeclaredUsers().addAll(live.undeclaredUsers());
       liveUsers = Optional.of(live);
+      memory.save();
     }
   }
 }

@@ -52,6 +52,16 @@ final class AccessProject {
   /** Generates the manifests and Secrets, and returns the plan. */
   List<Change> commit(RandomAccessFiles files) throws IOException, GeneralSecurityException {
     files.write(directory);
+    return generate();
+  }
+
+  /** Generates from a kafka.yaml that has the node pool "pool" and the TLS Secret "nodes-tls". */
+  List<Change> commit(String kafkaYaml) throws IOException, GeneralSecurityException {
+    Files.writeString(directory.resolve("kafka.yaml"), kafkaYaml);
+    return generate();
+  }
+
+  private List<Change> generate() throws IOException, GeneralSecurityException {
     Path output = directory.resolve("deploy");
     CommittedBundles committed = CommittedBundles.of(output, "deploy");
     Compilation compilation = compileWithoutRejectedLines(committed);
@@ -97,6 +107,11 @@ final class AccessProject {
       lines.remove(location.line() - 1);
       Files.write(file, lines);
     }
+  }
+
+  /** Makes the next commit generate a new password. */
+  void deleteSecretOf(String user) throws IOException {
+    Files.delete(directory.resolve("secrets/" + User.secretName(clusterName(), user) + ".yaml"));
   }
 
   Map<String, Map<String, String>> secretsByUser() {

@@ -1,23 +1,12 @@
 package io.github.kafkak3s.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.loopback.TokenIssuer;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.provision.Provision;
-import io.github.kafkak3s.sequences.EmbeddedBroker;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.utils.Utils;
 
@@ -26,8 +15,7 @@ import org.apache.kafka.common.utils.Utils;
  * security settings are used as they are, except that host names are not verified.
  */
 final class AccessScenario {
-  private final Path root;
-  private final String address;
+  private final ProjectBroker broker;
   private final AccessProject project;
   private final StatedAccess stated = new StatedAccess();
   private final List<String> differences = new ArrayList<>();
@@ -35,23 +23,19 @@ final class AccessScenario {
   private int successes;
 
   AccessScenario(Path root, String address) throws IOException {
-    this.root = root;
-    this.address = address;
     project = new AccessProject(root);
+    broker = new ProjectBroker(root, address, project);
   }
 
   /** Returns the differences between the plans and the broker. */
   List<String> run(RandomAccessFiles files) throws Exception {
     project.commit(files).forEach(stated::read);
-    CaseFiles.replaceContents(root.resolve("etc/kafka-k3s-tls"), project.readSecret("nodes-tls"));
-    String config = project.configMap("pool").get(project.clusterName() + "-pool-0.properties");
-    EmbeddedBroker broker = new EmbeddedBroker(root.resolve("server.properties"));
     try {
-      broker.start(localize(config));
-      try (ProbingClient superUser = new ProbingClient(load(provisionerConfig()))) {
+      broker.start();
+      try (ProbingClient superUser = new ProbingClient(broker.load(broker.provisionerConfig()))) {
         provision(superUser, "first");
         compareUsers(superUser);
-        compareAnonymousClients(load(config), superUser);
+        compareAnonymousClients(broker.load(broker.config()), superUser);
         files.editUsers();
         project.commit(files).forEach(stated::read);
         provision(superUser, "second");
@@ -67,31 +51,8 @@ final class AccessScenario {
     return successes + " of " + attempts + " operations allowed";
   }
 
-  private String provisionerConfig() {
-    return project.configMap("provision").get("client.properties");
-  }
-
   private void provision(ProbingClient superUser, String commit) throws Exception {
-    Path passwords = Files.createDirectories(root.resolve("passwords"));
-    for (Map.Entry<String, Map<String, String>> user : project.secretsByUser().entrySet()) {
-      Files.writeString(
-          passwords.resolve(user.getKey()), user.getValue().getOrDefault("password", ""));
-    }
-    Path state =
-        Files.writeString(root.resolve("state"), project.configMap("provision").get(StateFile.KEY));
-    Path client =
-        Files.writeString(root.resolve("client.properties"), localize(provisionerConfig()));
-    List<String> arguments =
-        new ArrayList<>(List.of("--apply", state.toString(), client.toString()));
-    if (project.secretsByUser().values().stream()
-        .anyMatch(secret -> secret.containsKey("password"))) {
-      arguments.addAll(List.of(passwords.toString(), address + ":9095"));
-    }
-    ByteArrayOutputStream log = new ByteArrayOutputStream();
-    assertEquals(
-        0,
-        Provision.run(arguments.toArray(String[]::new), new PrintStream(log, true, UTF_8)),
-        () -> log.toString(UTF_8));
+    broker.provision(Set.of(0));
     // A broker applies metadata in order, so it has the ACLs once it serves a later topic.
     superUser.perform(new Attempt("create", "topic", commit));
     superUser.perform(new Attempt("write", "topic", commit));
@@ -105,7 +66,7 @@ final class AccessScenario {
       String user = secret.getKey();
       for (String file : List.of("client.properties", "client-oauth.properties")) {
         if (secret.getValue().containsKey(file)) {
-          Properties credentials = load(secret.getValue().get(file));
+          Properties credentials = broker.load(secret.getValue().get(file));
           List<Attempt> allowed = probe(credentials, superUser);
           boolean isRevoked =
               stated.isDeleted(user) && "SCRAM-SHA-512".equals(credentials.get("sasl.mechanism"));
@@ -130,17 +91,18 @@ final class AccessScenario {
   }
 
   /** SASL listeners are skipped, because a client without SASL only times out there. */
-  private void compareAnonymousClients(Properties broker, ProbingClient superUser)
+  private void compareAnonymousClients(Properties config, ProbingClient superUser)
       throws Exception {
     Map<String, String> protocols =
-        Utils.parseMap(broker.getProperty("listener.security.protocol.map"), ":", ",");
+        Utils.parseMap(config.getProperty("listener.security.protocol.map"), ":", ",");
     for (Map.Entry<String, String> listener :
-        Utils.parseMap(broker.getProperty("listeners"), "://", ",").entrySet()) {
+        Utils.parseMap(config.getProperty("listeners"), "://", ",").entrySet()) {
       String name = listener.getKey();
       if (name.startsWith("CONTROLLER") || protocols.get(name).startsWith("SASL")) {
         continue;
       }
-      Properties client = load(provisionerConfig().replaceAll("ssl\\.keystore.*", ""));
+      Properties client =
+          broker.load(broker.provisionerConfig().replaceAll("ssl\\.keystore.*", ""));
       client.put("bootstrap.servers", listener.getValue());
       client.put("security.protocol", protocols.get(name));
       compare(
@@ -172,21 +134,5 @@ final class AccessScenario {
     if (!wrong.isEmpty()) {
       differences.add(problem + ": " + wrong);
     }
-  }
-
-  private Properties load(String text) throws IOException {
-    Properties properties = new Properties();
-    properties.load(new StringReader(localize(text)));
-    return properties;
-  }
-
-  private String localize(String properties) {
-    return properties
-            .replace("/etc/kafka-k3s", root + "/etc/kafka-k3s")
-            .replace("/var/lib/kafka", root + "/data")
-            .replace("${env:OAUTH_CLIENT_SECRET}", TokenIssuer.CLIENT_SECRET)
-            .replace("://:", "://" + address + ":")
-            .replaceAll("[\\w.-]+\\.bus\\.svc(\\.cluster\\.local)?", address)
-        + "\nssl.endpoint.identification.algorithm=\n";
   }
 }

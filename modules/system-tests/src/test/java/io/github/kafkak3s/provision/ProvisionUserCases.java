@@ -96,7 +96,8 @@ final class ProvisionUserCases {
             Stream.of(dynamicTest(
                 "starts the broker", () -> LocalBundles.startAndAwaitReady(cases.cluster))),
             cases.essentialCases(),
-            new WatchCases(cases.cluster, cases.directory, cases::client).cases())
+            new WatchCases(cases.cluster, cases.directory, cases::client).cases(),
+new IncidentCases(cases.cluster, cases.directory, cases::client).cases())
         .flatMap(group -> group)
         .onClose(cases::close);
   }

@@ -35,10 +35,15 @@ final class ProvisionerRun {
 
   /** Starts the provisioner in a thread, with the Kafka client of the test class path. */
   static ProvisionerRun inTestJvm(List<String> arguments, Path output) throws IOException {
+    return inTestJvm(Provision.class, arguments, output);
+  }
+
+  /** Starts a main class that may come from the jar of another release. */
+  static ProvisionerRun inTestJvm(Class<?> main, List<String> arguments, Path output) throws IOException {
     PrintStream out = new PrintStream(Files.newOutputStream(output), true, StandardCharsets.UTF_8);
     FutureTask<Integer> run = new FutureTask<>(() -> {
       try (out) {
-        return Provision.run(arguments.toArray(String[]::new), out);
+        return (Integer) main.getMethod("run", String[].class, PrintStream.class).invoke(null, arguments.toArray(String[]::new), out);
       }
     });
     Thread thread = new Thread(run, "provisioner");

@@ -13,6 +13,7 @@ import io.github.kafkak3s.program.placement.MinIsrCaps;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.placement.ReplicaMover;
 import io.github.kafkak3s.program.placement.ReplicaMover.Progress;
+import io.github.kafkak3s.program.placement.Throttles;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -54,8 +55,13 @@ class ReplicaMoverTest {
   private static final int RECORDS = 30;
 
   /** The topics with their original overrides. The cluster's {@code min.insync.replicas} is 2. */
-  private static final Map<String, Map<String, String>> TOPICS =
-      Map.of("overriding", Map.of(MIN_ISR, "3"), "inheriting", Map.of());
+  private static final Map<String, Map<String, String>> TOPICS = Map.of(
+      "overriding",
+      Map.of(MIN_ISR, "3"),
+      "inheriting",
+      Map.of(),
+      "throttled",
+      Map.of(MIN_ISR, "3", Throttles.LEADER_REPLICAS, "*"));
 
   private static PlaintextCluster cluster;
   private static Admin admin;
@@ -77,7 +83,7 @@ class ReplicaMoverTest {
       fill(topic);
     }
     ReplicaMover mover = moverFor(new RecordedLog(), "drain 1", SLOW_THROTTLE_LINE);
-    awaitUntil("both partitions are being copied", () -> {
+    awaitUntil("all partitions are being copied", () -> {
       mover.runRound(admin);
       return runningReassignments() == TOPICS.size();
     });
@@ -92,7 +98,7 @@ class ReplicaMoverTest {
   @Test
   @Order(1)
   void originalOverridesOfCappedTopicsCanBeRead() throws Exception {
-    for (String topic : TOPICS.keySet()) {
+    for (String topic : List.of("overriding", "inheriting")) {
       Map<String, String> overrides = cluster.overridesOf(topic);
       assertEquals("1", overrides.get(MIN_ISR), topic);
       overrides.remove(THROTTLED_REPLICAS);
@@ -108,7 +114,9 @@ class ReplicaMoverTest {
     ReplicaMover mover = moverFor(output, "drain 1", SLOW_THROTTLE_LINE);
     awaitUntil("the mover reports the missing leaders", () -> {
       assertEquals(Progress.BUSY, mover.runRound(admin));
-      return output.lines().contains("waiting for a leader of inheriting-0, overriding-0");
+      return output
+          .lines()
+          .contains("waiting for a leader of inheriting-0, overriding-0, throttled-0");
     });
     assertEquals(TOPICS.size(), runningReassignments());
     for (String topic : TOPICS.keySet()) {

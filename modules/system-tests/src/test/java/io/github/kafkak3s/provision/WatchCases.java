@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.access.ManualChanges;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
 import io.github.kafkak3s.program.memory.CredentialMark;
@@ -19,7 +20,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -33,8 +33,6 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -68,7 +66,7 @@ final class WatchCases {
         inNewPod("revokes access while other items wait or fail", this::revokesDespiteObstacles),
         inNewPod("follows a Secret that appears, changes and disappears", this::followsSecret),
         inNewPod("removes surplus access and recreates lost items", this::correctsDrift),
-        inNewPod("keeps manual restrictions until the user changes", this::keepsManualRestrictions),
+        inNewPod("keeps manual restrictions whatever is committed", this::keepsManualRestrictions),
         inNewPod(
             "keeps a manual password with its own iteration count", this::keepsDisguisedPassword),
         inNewPod(
@@ -76,6 +74,8 @@ final class WatchCases {
             this::keepsDenyRuleOfRevokedUser),
         inNewPod("stops writing when a newer pod has started", this::yieldsToNewerPod),
         inNewPod("replaces a pod whose clock was ahead", this::replacesPodWithWrongClock),
+        inNewPod(
+            "yields at its first contact to a newer pod that runs", this::yieldsAtFirstContact),
         inNewPod("creates no user in a rebuilt cluster before the restore", this::awaitsRecovery),
         inNewPod("deletes an absent topic only once", this::keepsReappearedTopic),
         inNewPod("only revokes access and sets passwords while paused", this::pausesCorrections),
@@ -171,12 +171,8 @@ final class WatchCases {
     pod.declare(state);
     createAcl("leaked", AclPermissionType.DENY);
     setPassword("leaked", "by hand", 4096);
-    admin
-        .alterClientQuotas(List.of(new ClientQuotaAlteration(
-            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "leaked")),
-            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 500000.0)))))
-        .all()
-        .get();
+    ManualChanges byHand = new ManualChanges(admin, "leaked");
+    byHand.setProducerQuota(500_000);
     assertLockedOut();
 
     pod.stopContainer();
@@ -192,12 +188,13 @@ final class WatchCases {
     // Neither a lost credential nor a new permission brings the leaked password back.
     deletePassword("leaked");
     pod.declare(state[0], state[1], "allow leaked read group leaked");
-    pod.awaitItems("leaked manual-password");
+    pod.awaitItems("leaked manual-deny", "leaked manual-password", "leaked manual-quota");
     assertEquals(NOT_AUTHENTICATED, produce("leaked", "first"));
 
-    createAcl("leaked", AclPermissionType.DENY);
-    pod.awaitItems("leaked manual-password", "leaked manual-deny");
     pod.writePassword("leaked", "second");
+    pod.awaitItems("leaked manual-deny", "leaked manual-quota");
+    byHand.liftDeny();
+    byHand.setProducerQuota(900_000);
     pod.awaitItems();
     assertEquals(UserClient.SUCCESS, produce("leaked", "second"));
   }
@@ -258,15 +255,26 @@ final class WatchCases {
     Memory memory = Memory.read(admin);
     Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofHours(1));
     Fence predecessor = new Fence(Files.createTempDirectory(base, "pod-"), ahead);
-    assertTrue(predecessor.claim(memory));
+    assertEquals(Fence.Claim.GRANTED, predecessor.claim(memory));
     memory.save();
     pod.stopContainer();
 
     pod = pod.copy();
     pod.start();
     pod.awaitItems();
-    assertFalse(predecessor.claim(Memory.read(admin)));
+    assertEquals(Fence.Claim.SUPERSEDED, predecessor.claim(Memory.read(admin)));
     loseMemory();
+  }
+
+  private void yieldsAtFirstContact() throws Exception {
+    try (WatchingPod older = pod.copy()) {
+      Files.writeString(older.resolve("first-start"), "1");
+      older.writeState("topic outdated");
+      older.start();
+      older.awaitItems("kafka superseded");
+    }
+    pod.awaitItems();
+    assertFalse(topicExists("outdated"));
   }
 
   /** Stops the container, and removes everything that provisioners have stored in Kafka. */

@@ -80,7 +80,11 @@ final class WatchingPod implements AutoCloseable {
   }
 
   void start() throws Exception {
-    run = ProvisionerRun.inTestJvm(
+start(Provision.class);
+}
+
+void start(Class<?> main) throws Exception {
+run = ProvisionerRun.inTestJvm(main, 
         List.of(
             "--watch=" + pod,
             "--interval-ms=" + interval.toMillis(),

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** A program from the jars of a bundle, running in a thread of this JVM. */
-final class Program {
+public final class Program {
   private static final Map<String, ClassLoader> LOADERS = new ConcurrentHashMap<>();
   private static final ThreadLocal<String> TEMPORARY_DIRECTORY = new InheritableThreadLocal<>();
 
@@ -64,7 +64,7 @@ final class Program {
   }
 
   /** Returns a loader that takes the project's classes only from the jars. Equal jars share it. */
-  private static ClassLoader loaderOf(List<Path> jars) throws Exception {
+  public static ClassLoader loaderOf(List<Path> jars) throws Exception {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
     List<URL> urls = new ArrayList<>();
     for (Path jar : jars) {

@@ -7,16 +7,24 @@ package io.github.kafkak3s.program.memory;
 public enum Fact {
   /** The first start of the newest provisioner pod. The subject is the time in milliseconds. */
   POD_START("start"),
-  /** A fingerprint of the declaration that was last applied to a user. */
+  /** A user that an earlier release has applied. These entries are only read, and then removed. */
   USER("user"),
+  /** A deny rule or a quota that a commit has declared, and that a later commit may lift. */
+  DECLARED_RESTRICTION("restriction"),
   /** A fingerprint of the Secret that was last applied to a user. */
   PASSWORD("password"),
   /** The receipt for a request to keep fewer records. The subject is the id of the request. */
   RETENTION_RECEIPT("retention"),
   /** The retention overrides that were last declared for a topic. */
   DECLARED_RETENTION("topic"),
-  /** The id of the only topic that {@code state: absent} may delete. */
+  /**
+   * The id of the only topic that an {@code absent} line may delete. The subject is the line's id.
+   */
+  DELETION_RECEIPT("deletion"),
+  /** Like {@link #DELETION_RECEIPT}, for a line without an id. The subject is the topic's name. */
   ABSENT_TOPIC("absent"),
+  /** A topic's {@code min.insync.replicas} before a move, if its throttle list is in use. */
+  ORIGINAL_MIN_ISR("minisr"),
   /** A restore has created the topic, so its earlier requests to keep fewer records are void. */
   RESTORED_TOPIC("restored"),
   /** A marker whose absence shows that the memory is new or was lost. */

@@ -4,6 +4,8 @@ import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CO
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.Fact;
+import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * <p>A restarted mover must be able to undo the cap. The request that sets the cap therefore also
  * saves the original value in the topic's leader throttle list, as the entry
  * {@code 2147483647:<original>}. The entry throttles nothing, because no partition has that number.
+ * If the topic already has such a list, the original value is saved in the {@link Memory} first.
  */
 public final class MinIsrCaps {
   private static final String SAVED_PREFIX = Integer.MAX_VALUE + ":";
@@ -77,7 +80,10 @@ public final class MinIsrCaps {
   }
 
   /** Takes over the caps that an interrupted mover has left behind. */
-  void adoptExistingCaps(Map<ConfigResource, Map<String, String>> topicOverrides) {
+  void adoptExistingCaps(Memory memory, Map<ConfigResource, Map<String, String>> topicOverrides) {
+    for (String topic : memory.subjects(Fact.ORIGINAL_MIN_ISR)) {
+      originals.put(topic, memory.get(Fact.ORIGINAL_MIN_ISR, topic).orElseThrow());
+    }
     topicOverrides.forEach((topic, overrides) -> {
       if (isCapped(overrides)) {
         originals.put(topic.name(), savedOriginal(overrides));
@@ -132,6 +138,10 @@ public final class MinIsrCaps {
         .containsKey(Throttles.LEADER_REPLICAS)) {
       overrides.put(Throttles.LEADER_REPLICAS, SAVED_PREFIX + originals.get(topic));
       topicsWithSavedOriginal.add(topic);
+    } else if (!topicsWithSavedOriginal.contains(topic)) {
+      Memory memory = Memory.read(admin);
+      memory.put(Fact.ORIGINAL_MIN_ISR, topic, originals.get(topic));
+      memory.save();
     }
     configs.alter(resource, overrides);
     log.printOnce(
@@ -154,6 +164,9 @@ public final class MinIsrCaps {
         overrides.put(Throttles.LEADER_REPLICAS, null);
       }
       new DynamicConfigs(admin).alter(DynamicConfigs.topicResource(topic.getKey()), overrides);
+      Memory memory = Memory.read(admin);
+      memory.remove(Fact.ORIGINAL_MIN_ISR, topic.getKey());
+      memory.save();
       originals.remove(topic.getKey());
       topicsWithSavedOriginal.remove(topic.getKey());
     }

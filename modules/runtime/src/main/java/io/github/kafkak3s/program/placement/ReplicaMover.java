@@ -2,6 +2,7 @@ package io.github.kafkak3s.program.placement;
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.placement.Obstacle.Effect;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public final class ReplicaMover {
     Map<ConfigResource, Map<String, String>> brokerConfigs =
         configs.fetchBrokerOverrides(layout.runningBrokerIds());
     throttles.adoptBrokerThrottles(configs, brokerConfigs);
-    adoptTopicConfigs(configs, layout);
+    adoptTopicConfigs(admin, layout);
     throttles.releaseInSyncReplicas(configs, layout);
     unregistered.removeAll(layout.runningBrokerIds());
     underfilled.readAndSetMarkers(configs, layout, brokerConfigs);
@@ -169,15 +170,15 @@ public final class ReplicaMover {
   }
 
   /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */
-  private void adoptTopicConfigs(DynamicConfigs configs, ClusterLayout layout)
+  private void adoptTopicConfigs(Admin admin, ClusterLayout layout)
       throws ExecutionException, InterruptedException {
     if (!hasAdoptedTopicConfigs) {
-      Map<ConfigResource, Map<String, String>> overrides =
-          configs.fetchOverrides(layout.partitions().stream()
+      Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
+          .fetchOverrides(layout.partitions().stream()
               .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
               .collect(Collectors.toSet()));
-      throttles.adoptTopicThrottles(overrides, layout.runningBrokerIds());
-      minIsrCaps.adoptExistingCaps(overrides);
+      minIsrCaps.adoptExistingCaps(Memory.read(admin), overrides);
+      throttles.adoptTopicThrottles(overrides, layout.runningBrokerIds(), minIsrCaps::hasCapped);
       hasAdoptedTopicConfigs = true;
     }
   }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.program.placement;
 
+import java.util.function.Predicate;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.util.HashSet;
@@ -68,12 +69,14 @@ public final class Throttles {
 
   /** Takes over the topic throttles that an interrupted mover has left behind. */
   void adoptTopicThrottles(
-      Map<ConfigResource, Map<String, String>> topicOverrides, Set<Integer> runningBrokers) {
+      Map<ConfigResource, Map<String, String>> topicOverrides,
+      Set<Integer> runningBrokers,
+      Predicate<String> hasSavedCap) {
     topicOverrides.forEach((topic, overrides) -> {
       List<String> replicas =
           List.of(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, "").split(",", -1));
       if (isMoversList(replicas, runningBrokers)
-          && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
+          && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides) || hasSavedCap.test(topic.name()))
           && !declaredTopics.contains(topic.name())) {
         replicasByTopic.put(topic.name(), new TreeSet<>(replicas));
       }

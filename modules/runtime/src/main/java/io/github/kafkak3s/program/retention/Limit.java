@@ -47,6 +47,13 @@ public enum Limit {
     return settings;
   }
 
+  /** Returns whether nothing in a topic expires or is compacted. */
+  public static boolean keepsEverything(
+      Map<String, String> overrides, Map<String, String> defaults) {
+    return Stream.of(TIME, SIZE, VERSIONS)
+        .allMatch(limit -> limit.amount(overrides, defaults) == UNLIMITED);
+  }
+
   /** Describes the records that a lower amount deletes. */
   public String deletedRecords() {
     return deletedRecords;

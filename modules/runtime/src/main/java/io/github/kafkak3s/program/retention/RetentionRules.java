@@ -182,15 +182,19 @@ public final class RetentionRules {
 
   /**
    * Returns the overrides for a paused provisioner. A manual change, such as a lower retention for
-   * a full disk, stays until a commit changes the topic's retention.
+   * a full disk, stays until a commit raises that limit.
    */
   private Map<String, String> protectivePart(Map<String, String> permitted) {
     Map<String, String> config = new TreeMap<>(topic.live);
-    if (Limit.settingsIn(topic.declared).equals(topic.lastDeclared)) {
-      return config;
+    Set<Limit> raised = limitsWhere(limit ->
+        limit != Limit.REMOTE && amount(limit, topic.declared) > amount(limit, topic.lastDeclared));
+    raised.forEach(limit -> copy(List.of(limit.property()), permitted, config));
+    if (raised.stream().anyMatch(limit -> amount(limit, config) < amount(limit, permitted))) {
+      // The increase needs another policy, which must not activate a lower limit.
+      copy(List.of(CLEANUP_POLICY_CONFIG), permitted, config);
+      limitsWhere(limit -> amount(limit, config) < amount(limit, topic.live))
+          .forEach(limit -> copy(List.of(limit.property()), permitted, config));
     }
-    copy(Limit.PROPERTIES, permitted, config);
-    copy(TIERED_PROPERTIES, topic.live, config);
     return config;
   }
 

@@ -10,9 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -35,6 +36,8 @@ final class AclChanges {
   private final ChangeSet changes;
 
   private final DeclaredUsers users;
+  private final UserMemory memory;
+  private final Set<AclBinding> desired = new LinkedHashSet<>();
   private final Set<AclBinding> actual = new LinkedHashSet<>();
   private final Set<AclBinding> missing = new LinkedHashSet<>();
   private final Set<AclBinding> surplus = new LinkedHashSet<>();
@@ -43,16 +46,15 @@ final class AclChanges {
    * Reads the cluster's ACLs and compares them with lines such as {@code allow shop write topic
    * orders*}, which may end with a host address.
    */
-  AclChanges(Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users)
+  AclChanges(
+      Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users, UserMemory memory)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
     this.users = users;
-    Set<AclBinding> desired = new LinkedHashSet<>();
-    state
-        .itemsOfKind("allow")
-        .forEach(rule -> addAclBinding(rule, AclPermissionType.ALLOW, desired));
-    state.itemsOfKind("deny").forEach(rule -> addAclBinding(rule, AclPermissionType.DENY, desired));
+    this.memory = memory;
+    state.itemsOfKind("allow").forEach(rule -> addAclBinding(rule, AclPermissionType.ALLOW));
+    state.itemsOfKind("deny").forEach(rule -> addAclBinding(rule, AclPermissionType.DENY));
     actual.addAll(admin.describeAcls(AclBindingFilter.ANY).values().get());
     actual.removeIf(acl -> !acl.entry().principal().startsWith(USER_PRINCIPAL_PREFIX));
     desired.stream().filter(acl -> !actual.contains(acl)).forEach(missing::add);
@@ -79,16 +81,52 @@ final class AclChanges {
         .collect(Collectors.toSet());
   }
 
-  /** Adds the changes that take access away, with the allow ACLs that replace removed ACLs. */
+  Stream<String> declaredRestrictions() {
+    return desired.stream().filter(AclChanges::isDenyRule).map(AclChanges::describe);
+  }
+
+  Stream<String> liveRestrictions() {
+    return actual.stream().filter(AclChanges::isDenyRule).map(AclChanges::describe);
+  }
+
+  /**
+   * Adds the changes that take access away, with the allow ACLs that replace removed ACLs. During a
+   * pause, the narrower of a live and a declared ACL applies.
+   */
   void addRevocations() {
     Set<String> losingAccess = allowedUsersOf(surplus);
     for (AclBinding acl : List.copyOf(missing)) {
-      if (isDenyRule(acl) || losingAccess.contains(userOf(acl))) {
+      boolean isReplacement =
+          changes.isPaused() ? isCovered(acl, surplus) : losingAccess.contains(userOf(acl));
+      if (isDenyRule(acl) || isReplacement) {
         create(isDenyRule(acl) ? Stage.DENY : Stage.REPLACE, acl);
         missing.remove(acl);
       }
     }
-    surplus.stream().filter(acl -> !isDenyRule(acl)).forEach(acl -> delete(Stage.REVOKE, acl));
+    surplus.stream()
+        .filter(acl -> !isDenyRule(acl) && !(changes.isPaused() && isCovered(acl, missing)))
+        .forEach(acl -> delete(Stage.REVOKE, acl));
+  }
+
+  /** Returns whether one of the other ACLs allows everything that an ACL allows. */
+  private static boolean isCovered(AclBinding acl, Set<AclBinding> others) {
+    return others.stream()
+        .filter(other -> !isDenyRule(other) && userOf(other).equals(userOf(acl)))
+        .filter(other -> List.of(AclOperation.ALL, acl.entry().operation())
+            .contains(other.entry().operation()))
+        .filter(other -> List.of("*", acl.entry().host()).contains(other.entry().host()))
+        .anyMatch(other -> covers(other.pattern(), acl.pattern()));
+  }
+
+  private static boolean covers(ResourcePattern wide, ResourcePattern narrow) {
+    if (wide.resourceType() != narrow.resourceType()) {
+      return false;
+    }
+    if (wide.patternType() == PatternType.PREFIXED) {
+      // The prefix "*" is not a wildcard.
+      return narrow.name().startsWith(wide.name()) && !narrow.name().equals("*");
+    }
+    return wide.name().equals("*") || wide.equals(narrow);
   }
 
   /** Adds the allow ACLs that the given users still lack after {@link #addRevocations}. */
@@ -103,19 +141,19 @@ final class AclChanges {
     return allowedUsers().contains(DeclaredUsers.EVERYONE);
   }
 
-  Set<String> usersWithSurplusDenyRules() {
-    return surplus.stream()
-        .filter(AclChanges::isDenyRule)
-        .map(AclChanges::userOf)
-        .collect(Collectors.toCollection(TreeSet::new));
+  /** Removes the deny rules of the selected users that only an earlier commit declares. */
+  void liftDenyRules(Predicate<String> isSelected) {
+    surplus.stream()
+        .filter(acl -> isDenyRule(acl) && isSelected.test(userOf(acl)))
+        .filter(acl -> memory.wasDeclared(describe(acl)))
+        .forEach(acl -> delete(Stage.RELAX, acl));
   }
 
-  void removeSurplusDenyRules(String name) {
-    surplusDenyRules(name).forEach(acl -> delete(Stage.RELAX, acl));
-  }
-
-  void reportSurplusDenyRules(String name) {
-    List<AclBinding> rules = surplusDenyRules(name);
+  void reportManualDenyRules(String name) {
+    List<AclBinding> rules = surplus.stream()
+        .filter(acl -> isDenyRule(acl) && userOf(acl).equals(name))
+        .filter(acl -> !memory.wasDeclared(describe(acl)))
+        .collect(Collectors.toList());
     if (!rules.isEmpty()) {
       Subject user = users.subjectOf(name);
       changes.report(
@@ -123,15 +161,9 @@ final class AclChanges {
           Code.MANUAL_DENY,
           "User " + user.name() + " has deny rules that are not declared: "
               + rules.stream().map(AclChanges::describe).sorted().collect(Collectors.joining(", "))
-              + ". They stay until you remove them, or change the user's declaration or Secret.",
+              + ". They stay until you remove them.",
           ToolCommands.removeDenyRules(rules));
     }
-  }
-
-  private List<AclBinding> surplusDenyRules(String name) {
-    return surplus.stream()
-        .filter(acl -> isDenyRule(acl) && userOf(acl).equals(name))
-        .collect(Collectors.toList());
   }
 
   private void create(Stage stage, AclBinding acl) {
@@ -158,7 +190,7 @@ final class AclChanges {
     return rule.entry().permissionType() == AclPermissionType.DENY;
   }
 
-  private void addAclBinding(Item rule, AclPermissionType permission, Set<AclBinding> desired) {
+  private void addAclBinding(Item rule, AclPermissionType permission) {
     AclOperation operation;
     try {
       operation = AclOperation.valueOf(enumName(rule.token(2)));

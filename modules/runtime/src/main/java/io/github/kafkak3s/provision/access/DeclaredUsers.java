@@ -7,14 +7,10 @@ import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.Subject;
 import java.net.URLDecoder;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides which of Kafka's users the provisioner manages. Methods take Kafka's name for a user: the
@@ -27,7 +23,6 @@ final class DeclaredUsers {
   private final String prefix;
   private final Map<String, Item> users = new LinkedHashMap<>();
   private final List<String> exemptions = new ArrayList<>();
-  private final Map<String, Set<String>> linesByUser = new HashMap<>();
   private final boolean revokesUndeclared;
 
   DeclaredUsers(DesiredState state) {
@@ -37,17 +32,6 @@ final class DeclaredUsers {
     state
         .itemsOfKind("exempt")
         .forEach(line -> exemptions.add(URLDecoder.decode(line.name(), UTF_8)));
-    Stream.of("user", "allow", "deny")
-        .flatMap(kind -> state.itemsOfKind(kind).stream())
-        .forEach(line ->
-            linesByUser.computeIfAbsent(line.name(), name -> new TreeSet<>()).add(line.toString()));
-  }
-
-  /**
-   * Returns the quotas and ACLs of a declared user, as text that does not depend on their order.
-   */
-  String declarationOf(Item user) {
-    return String.join("\n", linesByUser.get(user.name()));
   }
 
   /** Returns Kafka's name for the user of a {@code user}, {@code allow} or {@code deny} line. */

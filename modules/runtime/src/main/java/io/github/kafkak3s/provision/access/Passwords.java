@@ -87,8 +87,7 @@ public final class Passwords {
       int recorded = memory.recordedIterations(name);
       remember(name, password, recorded);
       Set<Integer> counts = Set.copyOf(credentials.iterations(name));
-      boolean looksManual = recorded == UserMemory.MANUAL
-          || counts.stream().anyMatch(count -> count != recorded && !isProvisioners(count));
+      boolean looksManual = memory.looksManual(name, counts);
       if (counts.size() > 1) {
         changes.report(
             Subject.user(name),
@@ -98,13 +97,11 @@ public final class Passwords {
         verify(name, password, counts.iterator().next(), looksManual);
       } else if (looksManual) {
         keepManualPassword(name, password);
+      } else if (changes.isPaused() && counts.isEmpty()) {
+        changes.report(Subject.user(name), Code.PAUSED, "restore the password of user " + name);
       } else {
         restore(name, password);
       }
-    }
-
-    private boolean isProvisioners(int count) {
-      return count == CredentialMark.REVOKED || CredentialMark.isFromSecret(count);
     }
 
     private void verify(String name, String password, int count, boolean looksManual)

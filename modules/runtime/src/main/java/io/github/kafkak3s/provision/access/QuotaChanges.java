@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision.access;
 
+import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
@@ -11,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -23,13 +26,17 @@ final class QuotaChanges {
   private final Admin admin;
   private final ChangeSet changes;
   private final DeclaredUsers users;
+  private final UserMemory memory;
+  private final Map<String, Map<String, Double>> declared = new TreeMap<>();
   private final Map<String, Map<String, Double>> quotas = new TreeMap<>();
 
-  QuotaChanges(Admin admin, ChangeSet changes, DeclaredUsers users)
+  QuotaChanges(Admin admin, ChangeSet changes, DeclaredUsers users, UserMemory memory)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
     this.users = users;
+    this.memory = memory;
+    users.present().forEach(user -> declared.put(users.kafkaNameOf(user), quotasOf(user)));
     ClientQuotaFilter userFilter = ClientQuotaFilter.containsOnly(
         List.of(ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER)));
     admin.describeClientQuotas(userFilter).entities().get().forEach((entity, values) -> {
@@ -45,24 +52,55 @@ final class QuotaChanges {
     return quotas.keySet();
   }
 
+  private static Map<String, Double> quotasOf(Item line) {
+    Map<String, Double> values = new TreeMap<>();
+    line.options().forEach((quota, text) -> values.put(quota, Double.valueOf(text)));
+    return values;
+  }
+
+  Stream<String> declaredRestrictions() {
+    return restrictionsOf(declared);
+  }
+
+  Stream<String> liveRestrictions() {
+    return restrictionsOf(quotas);
+  }
+
+  private static Stream<String> restrictionsOf(Map<String, Map<String, Double>> byUser) {
+    return byUser.keySet().stream()
+        .flatMap(
+            name -> byUser.get(name).entrySet().stream().map(quota -> restriction(name, quota)));
+  }
+
+  private static String restriction(String name, Map.Entry<String, Double> quota) {
+    return "quota " + name + " " + quota.getKey() + " " + format(quota.getValue());
+  }
+
   /** Sets the declared quotas, except that tighter live quotas stay. */
-  void tighten(String name, Map<String, String> declared) {
-    Map<String, String> desired = new TreeMap<>(declared);
-    desired.keySet().removeAll(tighterQuotas(name, declared).keySet());
-    change(Stage.SET, name, desired.keySet(), declared);
+  void tighten(String name) {
+    Set<String> selected = new TreeSet<>(declaredFor(name).keySet());
+    selected.removeAll(tighterQuotas(name).keySet());
+    change(Stage.SET, name, selected);
   }
 
-  /** Raises or removes the live quotas that are tighter than declared. */
-  void relax(String name, Map<String, String> declared) {
-    change(Stage.RELAX, name, tighterQuotas(name, declared).keySet(), declared);
+  /** Raises or removes the tighter quotas that an earlier commit declared. */
+  void relax(String name) {
+    Map<String, Double> outdated = tighterQuotas(name);
+    outdated.entrySet().removeIf(quota -> !memory.wasDeclared(restriction(name, quota)));
+    change(Stage.RELAX, name, outdated.keySet());
   }
 
-  void reportTighterQuotas(String name, Map<String, String> declared) {
+  void reportManualQuotas(String name) {
+    Map<String, Double> manual = tighterQuotas(name);
+    manual.entrySet().removeIf(quota -> memory.wasDeclared(restriction(name, quota)));
     List<String> values = new ArrayList<>();
     List<String> commands = new ArrayList<>();
-    tighterQuotas(name, declared).forEach((quota, value) -> {
+    manual.forEach((quota, value) -> {
       values.add(quota + "=" + format(value));
-      commands.add(ToolCommands.resetQuota(name, quota, Optional.ofNullable(declared.get(quota))));
+      commands.add(ToolCommands.resetQuota(
+          name,
+          quota,
+          Optional.ofNullable(declaredFor(name).get(quota)).map(QuotaChanges::format)));
     });
     if (!values.isEmpty()) {
       Subject user = users.subjectOf(name);
@@ -70,34 +108,38 @@ final class QuotaChanges {
           user,
           Code.MANUAL_QUOTA,
           "User " + user.name() + " has a tighter quota than declared: " + String.join(", ", values)
-              + ". It stays until you reset it, or change the user's declaration or Secret.",
+              + ". It stays until you reset it.",
           commands);
     }
   }
 
-  private Map<String, Double> tighterQuotas(String name, Map<String, String> declared) {
+  private Map<String, Double> declaredFor(String name) {
+    return declared.getOrDefault(name, Map.of());
+  }
+
+  private Map<String, Double> tighterQuotas(String name) {
     Map<String, Double> tighter = new TreeMap<>(quotas.getOrDefault(name, Map.of()));
+    Map<String, Double> limits = declaredFor(name);
     tighter
         .entrySet()
-        .removeIf(live -> declared.containsKey(live.getKey())
-            && live.getValue() >= Double.parseDouble(declared.get(live.getKey())));
+        .removeIf(live ->
+            live.getValue() >= limits.getOrDefault(live.getKey(), Double.POSITIVE_INFINITY));
     return tighter;
   }
 
-  private void change(
-      Stage stage, String name, Set<String> selected, Map<String, String> declared) {
+  private void change(Stage stage, String name, Set<String> selected) {
     Map<String, Double> actual = quotas.getOrDefault(name, Map.of());
     List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
     List<String> differences = new ArrayList<>();
     for (String quota : selected) {
       String previous = actual.containsKey(quota) ? " (was " + format(actual.get(quota)) + ")" : "";
-      String text = declared.get(quota);
-      if (text == null) {
+      Double value = declaredFor(name).get(quota);
+      if (value == null) {
         operations.add(new ClientQuotaAlteration.Op(quota, null));
         differences.add(quota + " removed" + previous);
-      } else if (!Double.valueOf(text).equals(actual.get(quota))) {
-        operations.add(new ClientQuotaAlteration.Op(quota, Double.valueOf(text)));
-        differences.add(quota + "=" + text + previous);
+      } else if (!value.equals(actual.get(quota))) {
+        operations.add(new ClientQuotaAlteration.Op(quota, value));
+        differences.add(quota + "=" + format(value) + previous);
       }
     }
     if (!operations.isEmpty()) {

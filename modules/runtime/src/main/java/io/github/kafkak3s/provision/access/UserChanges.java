@@ -11,14 +11,15 @@ import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -28,7 +29,7 @@ import org.apache.kafka.common.KafkaFuture;
  * Compares the users' credentials, ACLs and quotas with the cluster. An instance serves one pass.
  *
  * <p>Every pass removes surplus access and recreates missing items. Deny rules and tighter quotas
- * are lifted only when the user's declaration or Secret has changed.
+ * are lifted only if an earlier commit declared them.
  */
 public final class UserChanges {
   private final Admin admin;
@@ -47,8 +48,8 @@ public final class UserChanges {
     this.changes = changes;
     this.users = new DeclaredUsers(state);
     this.memory = new UserMemory(memory);
-    this.acls = new AclChanges(admin, changes, state, users);
-    this.quotas = new QuotaChanges(admin, changes, users);
+    this.acls = new AclChanges(admin, changes, state, users, this.memory);
+    this.quotas = new QuotaChanges(admin, changes, users, this.memory);
     this.credentials = reader.read(admin);
     credentials.errors().forEach(error -> changes.report(Subject.USERS, Code.NOT_COMPARED, error));
   }
@@ -62,20 +63,17 @@ public final class UserChanges {
     return names;
   }
 
-  /** Adds the changes that take access away. */
+  /** Adds the changes that take access away. The memory should be saved before they are applied. */
   public void addRevocations() {
+    memory.recordRestrictions(
+        Stream.concat(acls.declaredRestrictions(), quotas.declaredRestrictions()),
+        Stream.concat(acls.liveRestrictions(), quotas.liveRestrictions()));
     credentials.activeUsers().stream().filter(users::isRevoked).forEach(this::overwritePasswords);
     acls.addRevocations();
     if (!acls.allowsEveryone()) {
       // A revoked user has no access left that its deny rules or quotas could restrict.
-      Set<String> allowed = acls.allowedUsers();
-      acls.usersWithSurplusDenyRules().stream()
-          .filter(users::isRevoked)
-          .filter(name -> allowed.contains(name) || memory.wasDeclared(name))
-          .forEach(acls::removeSurplusDenyRules);
-      quotas.usersWithQuotas().stream()
-          .filter(users::isRevoked)
-          .forEach(name -> quotas.relax(name, Map.of()));
+      acls.liftDenyRules(users::isRevoked);
+      quotas.usersWithQuotas().stream().filter(users::isRevoked).forEach(quotas::relax);
     }
   }
 
@@ -84,6 +82,7 @@ public final class UserChanges {
    * {@link Credentials}. Kafka accepts only one mechanism per user and request.
    */
   private void overwritePasswords(String user) {
+    memory.recordRevocation(user, credentials.iterations(user));
     changes.add(
         users.subjectOf(user),
         Stage.REVOKE,
@@ -103,10 +102,12 @@ public final class UserChanges {
    * @param obstacle the reason why a rebuilt cluster must not get its users yet
    */
   public void grant(Optional<Passwords> passwords, Optional<Unapplied> obstacle, Log log)
-      throws ExecutionException, InterruptedException {
+      throws InterruptedException {
     List<Item> admitted = admittedUsers(obstacle);
-    Set<String> names = admitted.stream().map(users::kafkaNameOf).collect(Collectors.toSet());
-    admitted.forEach(user -> quotas.tighten(users.kafkaNameOf(user), user.options()));
+    Set<String> names = admitted.stream()
+        .map(users::kafkaNameOf)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+    names.forEach(quotas::tighten);
     acls.addGrants(names);
     changes.apply(log);
     if (passwords.isPresent()) {
@@ -114,14 +115,16 @@ public final class UserChanges {
       changes.apply(log);
     }
     // Restrictions are lifted last, when the previous password no longer works.
-    admitted.forEach(this::compareRestrictions);
+    acls.liftDenyRules(names::contains);
+    names.forEach(quotas::relax);
+    names.forEach(acls::reportManualDenyRules);
+    names.forEach(quotas::reportManualQuotas);
     changes.apply(log);
     reportLostPasswords();
     // Remembered users would open a rebuilt cluster to the users that still wait.
     if (admitted.size() == users.present().size()) {
-      admitted.forEach(this::recordUnlessStillRestricted);
+      memory.recordHasUsers(!admitted.isEmpty());
     }
-    memory.save(names);
   }
 
   /** Clients must not connect to a rebuilt cluster before its topics and offsets are restored. */
@@ -142,24 +145,6 @@ public final class UserChanges {
       }
     }
     return existing;
-  }
-
-  private void compareRestrictions(Item user) {
-    String name = users.kafkaNameOf(user);
-    if (memory.hasUserChanged(name, users.declarationOf(user))) {
-      acls.removeSurplusDenyRules(name);
-      quotas.relax(name, user.options());
-    } else {
-      acls.reportSurplusDenyRules(name);
-      quotas.reportTighterQuotas(name, user.options());
-    }
-  }
-
-  /** A change of the user stays pending only while it has restrictions left to lift. */
-  private void recordUnlessStillRestricted(Item user) {
-    if (!changes.hasUnappliedChange(Subject.user(user.name()), Stage.RELAX)) {
-      memory.recordUser(users.kafkaNameOf(user), users.declarationOf(user));
-    }
   }
 
   private void reportLostPasswords() {

@@ -2,21 +2,22 @@ package io.github.kafkak3s.provision.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.github.kafkak3s.program.memory.CredentialMark;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Records the declaration and the Secret that were last applied to each user. This distinguishes a
- * commit from a manual change. If the memory has no users, because it was lost or the provisioner
- * was upgraded, nothing counts as changed, and manual restrictions stay.
+ * Records the Secrets and the restrictions that came from Git, to distinguish them from manual
+ * changes. If the memory is lost, every undeclared restriction counts as manual, and stays.
  */
 final class UserMemory {
   /** The recorded iteration count of a password that was set manually. */
@@ -26,13 +27,15 @@ final class UserMemory {
   static final int UNVERIFIED = 0;
 
   private static final String SEPARATOR = "_";
+  private static final String USERS = "users";
 
   private final Memory memory;
   private final boolean hasUsers;
 
   UserMemory(Memory memory) {
     this.memory = memory;
-    this.hasUsers = !memory.subjects(Fact.USER).isEmpty();
+    this.hasUsers =
+        memory.get(Fact.KNOWN, USERS).isPresent() || !memory.subjects(Fact.USER).isEmpty();
   }
 
   /**
@@ -57,26 +60,26 @@ final class UserMemory {
     return hasUsers;
   }
 
-  boolean wasDeclared(String user) {
-    return memory.get(Fact.USER, user).isPresent();
+  void recordHasUsers(boolean value) {
+    if (value) {
+      memory.put(Fact.KNOWN, USERS, "");
+    } else {
+      memory.remove(Fact.KNOWN, USERS);
+    }
+    // After a rollback, outdated entries would make the earlier release lift manual restrictions.
+    memory.retain(Fact.USER, Set.of());
   }
 
-  /** Returns whether the declaration or the applied Secret differs from {@link #recordUser}'s. */
-  boolean hasUserChanged(String user, String declaration) {
-    return memory
-        .get(Fact.USER, user)
-        .map(recorded -> !recorded.equals(version(user, declaration)))
-        .orElse(hasUsers);
+  boolean wasDeclared(String restriction) {
+    return memory.get(Fact.DECLARED_RESTRICTION, restriction).isPresent();
   }
 
-  void recordUser(String user, String declaration) {
-    memory.put(Fact.USER, user, version(user, declaration));
-  }
-
-  private String version(String user, String declaration) {
-    return UUID.nameUUIDFromBytes(declaration.getBytes(UTF_8))
-        + SEPARATOR
-        + secretOf(user).orElse("");
+  /**
+   * Records the declared restrictions. Earlier restrictions are forgotten once Kafka lacks them.
+   */
+  void recordRestrictions(Stream<String> declared, Stream<String> live) {
+    memory.retain(Fact.DECLARED_RESTRICTION, live.collect(Collectors.toSet()));
+    declared.forEach(restriction -> memory.put(Fact.DECLARED_RESTRICTION, restriction, ""));
   }
 
   boolean hasSecretChanged(String user, String fingerprint) {
@@ -101,10 +104,26 @@ final class UserMemory {
     memory.put(Fact.PASSWORD, user, fingerprint + SEPARATOR + iterations);
   }
 
-  /** Saves the entries of the given users, and removes all other users. */
-  void save(Set<String> users) throws ExecutionException, InterruptedException {
-    memory.retain(Fact.USER, users);
-    memory.retain(Fact.PASSWORD, users);
-    memory.save();
+  /**
+   * Returns whether the Secret's password was replaced by hand, given the live iteration counts.
+   */
+  boolean looksManual(String user, Collection<Integer> counts) {
+    int recorded = recordedIterations(user);
+    return recorded == MANUAL
+        || counts.stream()
+            .anyMatch(count -> count != recorded
+                && count != CredentialMark.REVOKED
+                && !CredentialMark.isFromSecret(count));
+  }
+
+  /**
+   * Forgets a user's Secret, unless it was overridden by hand and so must never be applied again.
+   */
+  void recordRevocation(String user, Collection<Integer> counts) {
+    if (looksManual(user, counts)) {
+      secretOf(user).ifPresent(fingerprint -> recordPassword(user, fingerprint, MANUAL));
+    } else {
+      memory.remove(Fact.PASSWORD, user);
+    }
   }
 }

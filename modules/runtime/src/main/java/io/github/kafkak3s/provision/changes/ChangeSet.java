@@ -169,8 +169,8 @@ public final class ChangeSet {
     return !open.getOrDefault(subject, List.of()).isEmpty();
   }
 
-  public boolean hasUnappliedChange(Subject subject, Stage stage) {
-    return open.getOrDefault(subject, List.of()).stream().anyMatch(change -> change.stage == stage);
+  public boolean isPaused() {
+    return isPaused;
   }
 
   public List<AppliedChange> applied() {

@@ -30,6 +30,7 @@ public final class Unapplied {
     MOVING_REPLICAS(State.WAITING),
     SLOW_MOVE(State.WAITING),
     KEEPS_LESS(State.HELD),
+    ABANDONED_HOLD(State.HELD),
     TOPIC_REAPPEARED(State.HELD),
     RETENTION_SUSPENDED(State.HELD),
     MANUAL_DENY(State.HELD),

@@ -23,8 +23,7 @@ final class RetentionMessages {
         keepsCompaction
             ? " stays compacted, because kafka.yaml has no cleanup.policy and its application may need compaction."
             : " keeps more than declared, because the declared config would delete records and no commit has requested that.");
-    if (Stream.of(Limit.TIME, Limit.SIZE, Limit.VERSIONS)
-        .allMatch(limit -> limit.amount(config, defaults.declared()) == Limit.UNLIMITED)) {
+    if (Limit.keepsEverything(config, defaults.declared())) {
       text.append(" Nothing expires or is compacted, so the topic grows until you decide.");
     }
     text.append(
@@ -57,6 +56,12 @@ final class RetentionMessages {
     return "The change of "
         + differences(declared, decision.config()).collect(Collectors.joining(" and "))
         + " of topic " + topic + " waits, because broker " + broker + reason;
+  }
+
+  static String abandoned(String topic) {
+    return "Topic " + topic + " was removed from kafka.yaml while its retention was held."
+        + " Nothing expires or is compacted, so the topic grows without a limit."
+        + " Declare it again with the retention that it should have, or set a limit with kafka-configs.";
   }
 
   static String suspended(String topic) {

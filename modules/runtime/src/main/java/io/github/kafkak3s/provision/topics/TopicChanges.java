@@ -87,6 +87,7 @@ public final class TopicChanges {
     }
     undeclaredRestores.forEach(this::reportBlock);
     configs.compare(existing, this::excludeReplicationSettings, new EmptyTopics(admin, partitions));
+    configs.reportAbandonedHolds(partitions.keySet());
   }
 
   private static Map<String, String> configOf(Item topic) {

@@ -5,6 +5,7 @@ import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.retention.BrokerDefaults;
 import io.github.kafkak3s.program.retention.Decision;
 import io.github.kafkak3s.program.retention.Decision.Outcome;
+import io.github.kafkak3s.program.retention.Limit;
 import io.github.kafkak3s.program.retention.RetentionRules;
 import io.github.kafkak3s.program.retention.TopicFacts;
 import io.github.kafkak3s.program.retention.TopicMemory;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Compares the config overrides of existing topics, and carries out the decisions of
@@ -133,16 +135,45 @@ public final class TopicConfigs {
     }
   }
 
+  /** Reports the topics that a hold has left without any limit, and that are no longer declared. */
+  void reportAbandonedHolds(Set<String> existing) throws ExecutionException, InterruptedException {
+    Set<String> topics = memory.rememberedTopics();
+    state.itemsOfKind("topic").stream()
+        .filter(line -> !line.isAbsent())
+        .forEach(line -> topics.remove(line.name()));
+    for (String topic : topics) {
+      if (existing.contains(topic) && !state.hasItem("topic", topic) && hasLostItsLimits(topic)) {
+        changes.report(
+            Subject.topic(topic), Code.ABANDONED_HOLD, RetentionMessages.abandoned(topic));
+      } else {
+        memory.forgetDeclaration(topic);
+      }
+    }
+  }
+
+  private boolean hasLostItsLimits(String topic) throws ExecutionException, InterruptedException {
+    ConfigResource resource = DynamicConfigs.topicResource(topic);
+    Map<String, String> live =
+        new DynamicConfigs(admin).fetchOverrides(List.of(resource)).get(resource);
+    Map<String, String> inherited = fetchDefaults().declared();
+    return Limit.keepsEverything(guard.suspensionOf(topic).undo(live), inherited)
+        && !Limit.keepsEverything(memory.lastDeclarationOf(topic), inherited);
+  }
+
+  private BrokerDefaults fetchDefaults() throws ExecutionException, InterruptedException {
+    if (defaults == null) {
+      defaults = BrokerDefaults.fetch(admin, state);
+    }
+    return defaults;
+  }
+
   private Decision decide(String topic, TopicFacts facts, EmptyTopics emptyTopics)
       throws ExecutionException, InterruptedException {
     Optional<Decision> unchanged = RetentionRules.decideIfUnchanged(facts);
     if (unchanged.isPresent()) {
       return unchanged.get();
     }
-    if (defaults == null) {
-      defaults = BrokerDefaults.fetch(admin, state);
-    }
-    Decision decision = RetentionRules.decide(facts, defaults);
+    Decision decision = RetentionRules.decide(facts, fetchDefaults());
     if (decision.outcome() == Outcome.HOLD && emptyTopics.contains(topic)) {
       return RetentionRules.decide(facts.empty(true), defaults);
     }

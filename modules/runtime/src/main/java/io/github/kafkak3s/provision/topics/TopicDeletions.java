@@ -40,27 +40,26 @@ public final class TopicDeletions {
   /** Finds the topics to delete, and records their ids. */
   public void compare(DesiredState state, TopicMemory memory)
       throws ExecutionException, InterruptedException {
-    List<String> absent = state.itemsOfKind("topic").stream()
-        .filter(Item::isAbsent)
-        .map(Item::name)
-        .collect(Collectors.toList());
+    List<Item> absent =
+        state.itemsOfKind("topic").stream().filter(Item::isAbsent).collect(Collectors.toList());
     if (absent.isEmpty()) {
       return;
     }
     Map<String, TopicListing> existing = admin.listTopics().namesToListings().get();
-    for (String name : absent) {
+    for (Item line : absent) {
+      String name = line.name();
       TopicListing topic = existing.get(name);
       if (topic == null) {
-        memory.recordGone(name);
-      } else if (memory.recordFirstId(name, topic.topicId().toString())) {
+        memory.recordGone(line);
+      } else if (memory.recordFirstId(line, topic.topicId().toString())) {
         permitted.put(name, topic.topicId());
       } else {
         changes.report(
             Subject.topic(name),
             Code.TOPIC_REAPPEARED,
             "Topic " + name
-                + " is declared absent, but is not deleted, because it may have been created again since that commit."
-                + " To keep the topic, remove its entry from kafka.yaml. Otherwise stop the"
+                + " is declared absent, but is not deleted. Either it was created again, or its deletion came with a revert or with an upgrade of the provisioner."
+                + " To keep the topic, remove its entry from kafka.yaml. Otherwise stop any"
                 + " client that creates it, and delete it with kafka-topics.");
       }
     }

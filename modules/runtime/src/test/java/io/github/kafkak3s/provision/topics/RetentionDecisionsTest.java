@@ -85,6 +85,24 @@ class RetentionDecisionsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      # last declared               | declared               | live                              | result
+      retention.ms=30               | retention.ms=1         | retention.ms=30 retention.bytes=5 | retention.ms=30 retention.bytes=5
+      retention.ms=30               | retention.ms=90        | retention.ms=30 retention.bytes=5 | retention.ms=90 retention.bytes=5
+      retention.bytes=5             | retention.bytes=9      | retention.ms=1 retention.bytes=5  | retention.ms=1 retention.bytes=9
+      cleanup.policy=compact,delete | cleanup.policy=delete  | cleanup.policy=compact,delete retention.bytes=5 | cleanup.policy=delete retention.bytes=5
+      """)
+  void pauseWritesOnlyTheLimitsThatACommitRaised(
+      String last, String declared, String live, String result) {
+    TopicFacts facts = new TopicFacts(config(declared), config(live))
+        .lastDeclared(config(last))
+        .paused(true);
+    assertEquals(
+        config(result),
+        RetentionRules.decide(facts, BrokerDefaults.uniform(DEFAULTS)).config());
+  }
+
   private static void checkHold(
       Map<String, String> declared, Map<String, String> live, BrokerDefaults defaults) {
     Decision decision = RetentionRules.decide(new TopicFacts(declared, live), defaults);

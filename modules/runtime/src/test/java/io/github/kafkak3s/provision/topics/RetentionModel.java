@@ -18,6 +18,7 @@ import io.github.kafkak3s.program.retention.TopicMemory;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.KafkaFuture;
 /**
  * One topic with records, in Git and in Kafka. Passes and restores use the real rules and the real
  * memory. The build is modelled: a commit that lowers a limit adds a request, and the plan lists
- * each request that the previous commit lacks. Ids recur after a revert, which is the worst case.
+ * each request that the previous commit lacks. Consent that was used stays used.
  */
 final class RetentionModel {
   private record Request(Limit limit, long amount, int id) {}
@@ -47,6 +48,9 @@ final class RetentionModel {
       new Class<?>[] {Admin.class},
       (proxy, method, arguments) ->
           new DescribeClientQuotasResult(KafkaFuture.completedFuture(Map.of())));
+
+  /** Whether the topic has had the amount of each request, by id. */
+  private final List<Boolean> usedRequests = new ArrayList<>();
 
   private Commit head;
   private Commit previous;
@@ -69,13 +73,14 @@ final class RetentionModel {
     copy.previous = previous;
     copy.suspended = suspended;
     copy.stored.addAll(stored);
+    copy.usedRequests.addAll(usedRequests);
     copy.consent.putAll(consent);
     return copy;
   }
 
   /** Returns a value that is equal for equal states. */
   List<Object> key() {
-    return List.of(head, previous, live, suspended, stored, consent);
+    return List.of(head, previous, live, suspended, stored, consent, usedRequests);
   }
 
   RetentionModel commit(Map<String, String> config) {
@@ -91,7 +96,8 @@ final class RetentionModel {
   private RetentionModel generate(Map<String, String> config, Map<Limit, Long> lowered) {
     List<Request> requests = new ArrayList<>(head.requests);
     lowered.forEach((limit, amount) -> {
-      int id = (limit + " " + amount + " " + config + " " + requests).hashCode();
+      int id = usedRequests.size();
+      usedRequests.add(false);
       requests.removeIf(earlier -> earlier.limit == limit && earlier.amount <= amount);
       requests.add(new Request(limit, amount, id));
     });
@@ -100,7 +106,7 @@ final class RetentionModel {
 
   private RetentionModel push(Commit commit) {
     for (Request request : commit.requests) {
-      if (!head.requests.contains(request)) {
+      if (!head.requests.contains(request) && !usedRequests.get(request.id)) {
         consent.merge(request.limit, request.limit.amount(commit.config, DEFAULTS), Math::min);
       }
     }
@@ -128,6 +134,7 @@ final class RetentionModel {
 
   RetentionModel loseMemory() {
     stored.clear();
+    Collections.fill(usedRequests, false);
     return this;
   }
 
@@ -196,6 +203,9 @@ final class RetentionModel {
           () -> "no plan lists the change from " + before + " to " + live);
       if (!head.isPaused && amount <= limit.amount(head.config, DEFAULTS)) {
         consent.remove(limit);
+        head.requests.stream()
+            .filter(request -> request.limit == limit)
+            .forEach(request -> usedRequests.set(request.id, true));
       }
     }
   }
