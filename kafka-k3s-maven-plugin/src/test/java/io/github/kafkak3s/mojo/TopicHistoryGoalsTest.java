@@ -140,6 +140,43 @@ class TopicHistoryGoalsTest extends GitProjectCases {
     assertNotEquals("", requests());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ledger: {}", "ledger: {config: {retention.ms: 7d}}", "ledger: {config: {cleanup.policy: compact}}"})
+  void documentedRevertRequestsNothing(String original) throws Exception {
+    declare(original);
+    commitToMain();
+    declare("ledger: {config: {cleanup.policy: delete, retention.ms: -1, retention.bytes: -1}}");
+    commitEdits();
+
+    String output = revertAsDocumented();
+
+    assertEquals("", requests());
+    assertTrue(output.contains("until you confirm it"), output);
+  }
+
+  @Test
+  void documentedRevertDeletesNoTopic() throws Exception {
+    declare("ledger: {state: absent}");
+    commitToMain();
+    commitEdits("{state: absent}", "{}");
+
+    String output = revertAsDocumented();
+
+    assertFalse(output.contains("Deletes records"), output);
+    assertTrue(manifests().toString().contains("topic ledger absent guarded id=reverted"));
+  }
+
+  /** Returns the output of generate. The new commit must pass check against the reverted commit. */
+  private String revertAsDocumented() throws Exception {
+    commitToMainAsIs();
+    git("revert", "--no-commit", "HEAD");
+    git("restore", "--staged", "--worktree", "--source=HEAD", "deploy");
+    String output = run(generate);
+    commit();
+    run(check);
+    return output;
+  }
+
   @Test
   void conflictWithAcceptedRemovalNeedsNoSecondAcceptance() throws Exception {
     declare(LEDGER, OTHER);

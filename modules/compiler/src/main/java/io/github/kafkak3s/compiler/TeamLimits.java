@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler;
 
+import io.github.kafkak3s.compiler.spec.Option;
+import io.github.kafkak3s.compiler.spec.GroupSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
@@ -56,6 +58,12 @@ public final class TeamLimits {
         limits.checkTopic(topic);
       }
     }
+    file.spec().value(KafkaSpec.GROUPS).forEach((name, group) -> {
+      TeamLimits limits = limitsByFile.get(group.location().file());
+      if (limits != null) {
+        limits.checkGroup(name, group);
+      }
+    });
     for (User user :
         rendering.cluster().flatMap(Cluster::security).map(Security::users).orElse(List.of())) {
       Located<UserSpec> declaration = file.spec().value(KafkaSpec.USERS).get(user.name());
@@ -94,6 +102,22 @@ public final class TeamLimits {
 
   private boolean isOwnTopic(String name) {
     return prefixes.covers(name) || isListed(Allow.TOPICS, name);
+  }
+
+  private boolean isOwnGroup(String pattern) {
+    return isOwnUserName(pattern) || isListed(Allow.GROUPS, pattern);
+  }
+
+  private void checkGroup(String name, Located<GroupSpec> group) {
+    if (!isOwnGroup(name)) {
+      report(group.location(), name, "declare the group " + Texts.quote(name), "rename the group", addTo(Allow.GROUPS, name));
+    }
+    // The brokers write to this topic on the group's behalf.
+    Option deadLetters = group.value().value(GroupSpec.CONFIG).get("errors.deadletterqueue.topic.name");
+    String topic = deadLetters == null ? "" : deadLetters.text().strip();
+    if (!topic.isEmpty() && !isOwnTopic(topic) && !isListed(Allow.WRITES, topic)) {
+      report(deadLetters.location(), topic, "send dead letters to the topic " + Texts.quote(topic), "choose another topic", addTo(Allow.WRITES, topic));
+    }
   }
 
   private void checkTopic(YamlMap.Entry topic) {
@@ -157,7 +181,7 @@ public final class TeamLimits {
     String pattern = permission.pattern();
     return switch (permission.resource()) {
       case "cluster" -> isListed(Allow.CLUSTER, permission.operation());
-      case "group" -> isOwnUserName(pattern) || isListed(Allow.GROUPS, pattern);
+      case "group" -> isOwnGroup(pattern);
       default ->
         prefixes.covers(pattern)
             || exceptionsFor(permission).stream().anyMatch(field -> isListed(field, pattern));

@@ -106,6 +106,7 @@ class TeamFilesTest {
   @CsvSource(delimiter = '|', textBlock = """
       topics: [hr.pay] | topics: hr.pay
       topics: [shop] | topics: shop
+      groups: {hr: {config: {share.auto.offset.reset: earliest}}} | groups: hr
       topics: {hr.pay: {state: absent}} | topics: hr.*
       users: {hr: {state: absent}} | users: hr
       users: {till: {reads: shop.*}} | users: till
@@ -162,6 +163,15 @@ class TeamFilesTest {
         HEADER + "spec: {topics: [shop.payout], users: {shop: {reads: shop.payo*}}}");
     write("pay/team.yaml", HEADER);
     assertTrue(compile(twoTeams("", prefix)).isPresent(), this::output);
+  }
+
+  @Test
+  void deadLetterTopicMustBeWritableByTheTeam() throws IOException {
+    write("shop/team.yaml", HEADER + "spec: {groups: {shop: {config: {errors.deadletterqueue.topic.name: dlq.hr}}}}");
+    String limited = LIMITED.replace("dev: , prod: ", "prod: {spec: {version: 4.4.0}}");
+
+    assertRejected(limited.formatted(""), "KK0019", "allow.writes");
+    assertTrue(compile(limited.formatted("writes: dlq.hr")).isPresent(), this::output);
   }
 
   @Test

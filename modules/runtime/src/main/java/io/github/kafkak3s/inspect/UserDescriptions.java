@@ -94,7 +94,7 @@ final class UserDescriptions {
         token(acl.pattern().patternType()));
   }
 
-  /** Omits the quotas of client ids and of the default user, which kafka.yaml cannot declare. */
+  /** Omits the quotas of client ids and of the default user. */
   private Map<String, Map<String, Double>> quotas()
       throws ExecutionException, InterruptedException {
     Map<String, Map<String, Double>> quotas = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import io.github.kafkak3s.provision.topics.GroupConfigs;
 import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
@@ -155,7 +156,9 @@ final class Reconciler implements AutoCloseable {
       // Stop an older pod first.
       steps.apply(Subject.USERS, memory::save);
       steps.apply(Subject.USERS, this::revokeAccess);
-      Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
+      // A share group fixes its start offset as soon as a consumer can read the topic.
+steps.apply(Subject.GROUPS, () -> GroupConfigs.compare(admin, state, changes));
+Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
       if (liveUsers.isPresent()) {
         steps.apply(Subject.USERS, () -> liveUsers.get().grant(passwords, obstacle, log));
         steps.apply(Subject.USERS, memory::save);

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import org.junit.jupiter.api.AfterEach;
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -85,6 +86,15 @@ class RetentionGuardTest {
     return config
         .with("log.retention.check.interval.ms", "100")
         .with("log.initial.task.delay.ms", "0");
+  }
+
+  /** Each test declares only its own topics, so it would abandon the holds of earlier tests. */
+  @AfterEach
+  void forgetDeclarations() throws Exception {
+    Memory memory = Memory.read(cluster.admin());
+    memory.retain(Fact.DECLARED_RETENTION, Set.of());
+    memory.save();
+    cluster.awaitMetadataOnAllBrokers();
   }
 
   @AfterAll
@@ -198,7 +208,7 @@ class RetentionGuardTest {
     GeneratedCommit normal = first(topic("full", "retention.ms: -1"));
     for (int incident = 0; incident < 2; incident++) {
       writeOldRecords("full");
-      deploy(normal.next(topic("full", "retention.ms: 1h")), APPLIED);
+      deploy(normal.nextAfter("commit" + incident, topic("full", "retention.ms: 1h")), APPLIED);
       assertRemaining(0, "full");
       deploy(normal, APPLIED);
     }
@@ -223,6 +233,40 @@ class RetentionGuardTest {
     writeOldRecords("released");
     deploy(lowered, HELD);
     assertRemaining(RECORDS, "released");
+  }
+
+  @Test
+  void documentedRevertKeepsTheRecords() throws Exception {
+    createFilledTopic("undone", FOREVER);
+    GeneratedCommit raised = first(topic("undone", "retention.ms: 7d")).next(topic("undone", "retention.ms: -1"));
+    deploy(raised, APPLIED);
+
+    deploy(raised.revertTo(topic("undone", "retention.ms: 7d")), HELD);
+    deploy(raised.revertTo("topics: {undone: {state: absent}}"), HELD);
+
+    assertRemaining(RECORDS, "undone");
+  }
+
+  @Test
+  void deletesRecreatedTopicOnlyWithANewCommit() throws Exception {
+    String present = "topics: {emptied: {partitions: 1}}";
+    String absent = "topics: {emptied: {state: absent}}";
+    GeneratedCommit deleted = first(present).nextAfter("first", absent);
+    deploy(deleted, APPLIED);
+    GeneratedCommit recreated = deleted.next(present);
+    deploy(recreated, APPLIED);
+
+    deploy(deleted, HELD);
+
+    assertTrue(deploy(recreated.nextAfter("third", absent), APPLIED).contains("delete topic emptied"));
+  }
+
+  @Test
+  void localBrokersRepeatADeletionWithTheSameId() throws Exception {
+    for (int edit = 0; edit < 2; edit++) {
+      deploy(List.of("cluster local", "topic scratch"), APPLIED);
+      assertTrue(deploy(List.of("cluster local", "topic scratch absent id=1"), APPLIED).contains("delete topic scratch"));
+    }
   }
 
   @Test

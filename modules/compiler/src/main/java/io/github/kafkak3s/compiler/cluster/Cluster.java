@@ -34,6 +34,7 @@ import java.util.Set;
  * @param pools the node pools in the order of kafka.yaml
  * @param budgets the PodDisruptionBudgets; each pod is covered by at most one
  * @param topics the declared topics, sorted by name
+ * @param groups the config overrides of the declared groups, sorted by name
  * @param security TLS, authentication and authorization; empty for plaintext
  */
 public record Cluster(
@@ -47,6 +48,7 @@ public record Cluster(
     List<Pool> pools,
     List<ResolvedDisruptionBudget> budgets,
     List<Topic> topics,
+Map<String, Map<String, String>> groups,
     Optional<Security> security) {
   public KafkaSpec spec() {
     return file.spec();
@@ -149,11 +151,11 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the cluster needs the provisioner. It does if it declares topics or users, has
+   * Returns whether the cluster needs the provisioner. It does if it declares topics, users, groups or quotas, has
    * been scaled up, or has replicas to move.
    */
   public boolean needsProvisioner() {
-    return !topics.isEmpty()
+    return !topics.isEmpty() || !groups.isEmpty() || !spec().value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
         || managesUsers()
         || isScaledUp()
         || ReplicaMoves.of(this).needProvisioner()

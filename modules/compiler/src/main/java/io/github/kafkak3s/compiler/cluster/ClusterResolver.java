@@ -124,6 +124,7 @@ public final class ClusterResolver {
         ? List.of()
         : new TopicResolver(spec, catalogue, resolved, findings).resolve();
     Cluster cluster = new Cluster(
+
         file,
         versions,
         previous,
@@ -134,7 +135,7 @@ public final class ClusterResolver {
         resolved,
         budgets,
         topics,
-        security);
+        new GroupResolver(catalogue, resolved, findings).resolve(spec), security);
     checkPassThroughFields(cluster);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);

@@ -123,10 +123,7 @@ final class TopicResolver {
       }
       return new Topic(name, true, Optional.empty(), Optional.empty(), Map.of());
     }
-    Map<String, String> config = new TreeMap<>();
-    spec.value(TopicSpec.CONFIG)
-        .forEach((option, value) ->
-            validateConfigValue(option, value).ifPresent(text -> config.put(option, text)));
+    Map<String, String> config = new ConfigOverrides(OptionScope.TOPIC, catalogue, findings).resolve(spec.value(TopicSpec.CONFIG));
     checkReplicas(name, spec, config, located.location());
     checkRetention(name, located, config);
     tiered.check(name, spec.value(TopicSpec.CONFIG), config);
@@ -136,61 +133,6 @@ final class TopicResolver {
         spec.optionalValue(TopicSpec.PARTITIONS),
         spec.optionalValue(TopicSpec.REPLICATION_FACTOR),
         config);
-  }
-
-  /** Returns a value in Kafka's canonical form, or reports an error and returns empty. */
-  private Optional<String> validateConfigValue(String name, Option option) {
-    OptionStatus status = catalogue.status(OptionScope.TOPIC, name, Map.of());
-    if (status.status() != OptionStatus.Status.KNOWN
-        && status.status() != OptionStatus.Status.OUTSIDE) {
-      String help = suggestConversion(name, option.text().strip()).orElse(status.help());
-      findings.add(UNKNOWN_OPTION, option.keyLocation(), status.message(), help);
-      return Optional.empty();
-    }
-    String text = option.text().strip();
-    if (text.contains("${")) {
-      findings.add(
-          UNKNOWN_OPTION,
-          option.location(),
-          "%s contains a variable (${…}), but variables are not expanded in a topic's config"
-              .formatted(name),
-          "write the value itself");
-      return Optional.empty();
-    }
-    Optional<String> problem = status.option().flatMap(definition -> definition.findProblem(text));
-    if (problem.isEmpty() && status.option().isEmpty() && text.matches("(?s).*\\s.*|")) {
-      problem = Optional.of("the value is empty or contains a space");
-    }
-    if (problem.isPresent()) {
-      findings.add(
-          UNKNOWN_OPTION,
-          option.location(),
-          "Kafka would reject the topic, because the value of %s is invalid: %s"
-              .formatted(name, problem.get()),
-          status.option().map(definition -> definition.unitHelp(text)).orElse(""));
-      return Optional.empty();
-    }
-    return Optional.of(
-        status.option().map(definition -> definition.normalize(text)).orElse(text));
-  }
-
-  /** Returns help for a property in a unit that topics lack, such as {@code retention.hours}. */
-  private Optional<String> suggestConversion(String name, String value) {
-    return PropertyUnit.of(name)
-        .filter(unit -> unit != PropertyUnit.MILLISECONDS && unit != PropertyUnit.BYTES)
-        .flatMap(unit -> findTopicProperty(unit.toBaseProperty(name))
-            .map(property -> unit.withSymbol(value)
-                .map(converted -> "write \"%s: %s\"".formatted(property, converted))
-                .orElse("use %s, and write its value with a unit".formatted(property))));
-  }
-
-  /** Finds a topic property by its own name, or by the name of its default on the brokers. */
-  private Optional<String> findTopicProperty(String name) {
-    return catalogue.options(OptionScope.TOPIC).stream()
-        .filter(option ->
-            option.name().equals(name) || option.brokerPropertyName().equals(Optional.of(name)))
-        .map(KafkaOption::name)
-        .findFirst();
   }
 
   private void checkReplicas(

@@ -36,6 +36,12 @@ public record User(
     Permission(String operation, String resource, String pattern) {
       this(false, operation, resource, pattern, "*");
     }
+
+    /** Returns whether this entry allows everything that another entry applies to. */
+    public boolean covers(Permission other) {
+      boolean coversNames = pattern.endsWith("*") ? other.pattern.startsWith(pattern.substring(0, pattern.length() - 1)) : pattern.equals(other.pattern);
+      return !isDenied && coversNames && resource.equals(other.resource) && List.of("all", other.operation).contains(operation) && List.of("*", other.host).contains(host);
+    }
   }
 
   /** Returns the name of the Secret with a user's credentials. */

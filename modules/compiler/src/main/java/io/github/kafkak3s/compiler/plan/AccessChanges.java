@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.plan;
 
+import java.util.HashMap;
 import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
@@ -46,6 +47,7 @@ final class AccessChanges {
     List<Change> changes = new ArrayList<>();
     compareAuthorization().ifPresent(changes::add);
     compareUndeclaredUsers().ifPresent(changes::add);
+compareDefaultQuotas().ifPresent(changes::add);
     UserDifference.between(before, after).forEach(user -> changes.add(describe(user)));
     return changes;
   }
@@ -79,14 +81,13 @@ final class AccessChanges {
     return change(action, user, details);
   }
 
-  /** A paused provisioner still removes access, and adds the ACLs that replace removed ACLs. */
+  /** A paused provisioner still removes access, and adds the ACLs that narrow removed ACLs. */
   private static boolean waitsWhilePaused(UserDifference user) {
     if (user.kind() != DifferenceKind.CHANGED) {
       return user.kind() == DifferenceKind.ADDED;
     }
-    boolean onlyGains = user.gained().stream().anyMatch(acl -> !acl.isDenied())
-        && user.lost().stream().allMatch(Permission::isDenied);
-    return onlyGains
+    boolean gainsAccess = user.gained().stream().anyMatch(acl -> !acl.isDenied() && user.lost().stream().noneMatch(lost -> lost.covers(acl)));
+return gainsAccess
         || user.lost().stream().anyMatch(Permission::isDenied)
         || !user.quotasBefore().equals(user.quotasAfter());
   }
@@ -135,6 +136,25 @@ final class AccessChanges {
           Detail.of("superUser", "any client that authenticates with this name has full access"));
     }
     return Change.named(Section.ACCESS, action, Subject.USER, name, all);
+  }
+
+  private Optional<Change> compareDefaultQuotas() {
+    List<Detail> details = Detail.between(defaultQuotasOf(before), defaultQuotasOf(after));
+    if (details.isEmpty()) {
+      return Optional.empty();
+    }
+    if (after.desiredState().lines(Kind.LOGIN).isEmpty()) {
+      details = List.of(Detail.of("state", "no longer declared, but stay in Kafka, because no provisioner manages users any more"));
+    } else if (after.desiredState().isPaused()) {
+      details.add(ClusterChanges.WAITS_WHILE_PAUSED);
+    }
+    return Optional.of(Change.unnamed(Section.ACCESS, Action.CHANGE, Subject.DEFAULT_QUOTAS, details));
+  }
+
+  private static Map<String, String> defaultQuotasOf(IndexedBundle bundle) {
+    Map<String, String> quotas = new HashMap<>();
+    bundle.desiredState().lines(Kind.QUOTA).forEach(line -> quotas.putAll(line.settings()));
+    return quotas;
   }
 
   private Optional<Change> compareUndeclaredUsers() {

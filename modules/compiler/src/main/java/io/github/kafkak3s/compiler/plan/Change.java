@@ -16,6 +16,7 @@ public record Change(
     DELETES_RECORDS("Deletes records"),
     ACCESS("Access"),
     TOPICS("Topics"),
+GROUPS("Groups"),
     CLUSTER("Cluster"),
     BACKUPS("Backups"),
     SECRETS("Required Secrets"),
@@ -68,7 +69,9 @@ public record Change(
   public enum Subject {
     TOPIC("topic"),
     UNDECLARED_TOPICS("undeclared topics"),
-    USER("user"),
+    GROUP("group"),
+USER("user"),
+DEFAULT_QUOTAS("default quotas"),
     UNDECLARED_USERS("undeclared users"),
     CLUSTER("cluster"),
     NODE("Kafka node"),

@@ -47,7 +47,7 @@ public final class NameSections {
         .distinct()
         .toList();
     Stream.concat(
-            cluster.topics().stream().map(Topic::name),
+            Stream.concat(cluster.topics().stream().map(Topic::name), cluster.groups().keySet().stream()),
             cluster.security().stream()
                 .flatMap(security -> security.users().stream())
                 .map(User::name))

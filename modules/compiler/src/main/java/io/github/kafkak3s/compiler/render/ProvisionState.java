@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.spec.Located;
+import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -32,7 +34,7 @@ public final class ProvisionState {
   private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_BOOTSTRAP_SERVERS = 3;
   static final Pattern TOPIC_OR_USER_LINE =
-      Pattern.compile("(?m)^(?:topic|replaces|shrink|user|allow|deny) (\\S+).*\n");
+      Pattern.compile("(?m)^(?:topic|replaces|shrink|group|user|allow|deny) (\\S+).*\n");
 
   private ProvisionState() {}
 
@@ -82,6 +84,8 @@ public final class ProvisionState {
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
       appendSettingsAndNewline(topic.config(), text);
     }
+    cluster.groups().forEach((name, config) -> appendSettingsAndNewline(config, text.append("group " + name)));
+    appendDefaultQuotas(cluster, text);
     cluster
         .security()
         .filter(security -> !security.users().isEmpty()
@@ -91,6 +95,15 @@ public final class ProvisionState {
           security.users().forEach(user -> appendUser(user, text));
         });
     return new NameSections(cluster).arrange(text.toString(), TOPIC_OR_USER_LINE, "");
+  }
+
+  private static void appendDefaultQuotas(Cluster cluster, StringBuilder text) {
+    Map<String, Integer> quotas = new TreeMap<>(Located.withoutLocations(cluster.spec().value(KafkaSpec.DEFAULT_QUOTAS)));
+    quotas.forEach((name, value) -> text.append("quota " + name + "=" + value + "\n"));
+    if (!quotas.isEmpty()) {
+      // The provisioner, backups and restores authenticate with the Kafka nodes' certificate.
+      text.append("unthrottled " + URLEncoder.encode("CN=" + cluster.name(), UTF_8) + "\n");
+    }
   }
 
   private static void appendPolicy(Cluster cluster, StringBuilder text) {

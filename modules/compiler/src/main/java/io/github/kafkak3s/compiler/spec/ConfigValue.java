@@ -174,7 +174,7 @@ public record ConfigValue(String name, String text, SourceLocation location, Fin
         && !RETENTION_PROPERTY.matcher(name).matches()) {
       return false;
     }
-    return Stream.of(OptionScope.BROKER, OptionScope.TOPIC)
+    return Stream.of(OptionScope.values())
         .flatMap(scope -> Newest.CATALOGUE.findProperty(scope, name).stream())
         .anyMatch(option -> option.isNumber() && option.findProblem(text).isPresent());
   }

@@ -66,7 +66,7 @@ public final class IncludeSpec extends SpecSection<IncludeSpec> {
     public static final Field<Allow, List<Located<String>>> USERS = patterns(
         "users", "Other users that the team may declare, with the groups of the same names.");
     public static final Field<Allow, List<Located<String>>> GROUPS =
-        patterns("groups", "Other groups that the team may grant access to.");
+        patterns("groups", "Other groups that the team may declare and grant access to.");
     public static final Field<Allow, List<Located<String>>> TRANSACTIONS =
         patterns("transactions", "Other transactional ids that the team may grant access to.");
 

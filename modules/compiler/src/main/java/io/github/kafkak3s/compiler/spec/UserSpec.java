@@ -1,5 +1,9 @@
 package io.github.kafkak3s.compiler.spec;
 
+import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlScalar;
+import java.util.Optional;
 import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +17,13 @@ public final class UserSpec extends SpecSection<UserSpec> {
    * A user name that is safe in Kafka's tools, file names, certificates and the provisioner's state
    * file.
    */
-  static final ValueType<String> NAME = ValueTypes.name(
+  private static final ValueType<String> NAME_SYNTAX = ValueTypes.name(
       "a user name",
       "up to 63 letters, digits, '.', '_', '-' and '@'",
       "[A-Za-z0-9_][A-Za-z0-9._@-]*",
       63);
+
+static final ValueType<String> NAME = new NameType();
 
   private static final ValueType<List<Located<String>>> PATTERNS =
       ValueTypes.listOf(ValueTypes.text(
@@ -74,13 +80,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
       "none",
       "Additional ACLs, such as `{operations: [describe], resource: group, name: \"*\"}`.");
   public static final Field<UserSpec, Map<String, Located<Integer>>> QUOTAS = SECTION_TYPE.optional(
-      "quotas",
-      ValueTypes.mapOf(
-          ValueTypes.text(
-              "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
-                  + " controller_mutation_rate)",
-              "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
-          new QuotaType()),
+      "quotas", QuotaType.BY_NAME,
       Map.of(),
       "none",
       "Kafka client quotas, such as `{producer_byte_rate: 10Mi}`. Rates are per second and broker.");
@@ -226,5 +226,25 @@ public final class UserSpec extends SpecSection<UserSpec> {
     private Acl(ParsedEntries values) {
       super(values);
     }
+  }
+
+/** Adds help for the names that other tools use for the default quota. */
+  private record NameType() implements ValueType.Scalar<String> {
+    @Override
+    public Optional<String> parse(YamlScalar scalar, Findings findings) {
+      if (Set.of("*", "<default>").contains(scalar.text())) {
+        return ValueTypes.reportInvalid(scalar, description(), "declare each user by name. To set quotas for all users, use spec.defaultQuotas", INVALID_NAME, findings);
+      }
+      return NAME_SYNTAX.read(scalar, findings);
+    }
+
+    @Override
+    public Map<String, Object> schema(boolean partial) { return NAME_SYNTAX.schema(partial); }
+
+    @Override
+    public String description() { return NAME_SYNTAX.description(); }
+
+    @Override
+    public String describeForReferencePage(Map<String, String> types) { return NAME_SYNTAX.describeForReferencePage(types); }
   }
 }

@@ -94,6 +94,8 @@ class EveryFieldTest {
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
         users: {shop: {}}
+        groups: {shop: {config: {share.auto.offset.reset: earliest}}}
+        defaultQuotas: {producer_byte_rate: 1Mi}
         provisioner: {undeclaredUsers: revoke, exemptUsers: [legacy], paused: true}
       """;
 

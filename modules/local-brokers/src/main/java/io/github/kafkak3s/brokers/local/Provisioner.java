@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.brokers.local.secure.TestCredentials;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
@@ -80,7 +81,7 @@ public final class Provisioner {
     StateFile state = StateFile.parse(stateText);
     Path file = cluster.pods().get(0).log().resolveSibling(StateFile.KEY);
     try {
-      Files.writeString(file, stateText);
+      Files.writeString(file, stateText + localLines(state));
     } catch (IOException e) {
       throw new LocalException(
           "The topics and users of kafka.yaml cannot be written to " + file + ": " + e, e);
@@ -96,6 +97,12 @@ public final class Provisioner {
           cluster.createUserCredentials(users, state.lines(Kind.LOGIN).get(0).name()));
     }
     return arguments;
+  }
+
+  /** A local provisioner connects as the test client, which default quotas must not throttle. */
+  private static String localLines(StateFile state) {
+    String prefix = state.has(Kind.LOGIN, "mutual-tls") ? "CN%3D" : "";
+    return "cluster local\nunthrottled " + prefix + TestCredentials.SUPER_USER_CLIENT + "\n";
   }
 
   /** Returns the text of the provisioner's state file for a local cluster. */

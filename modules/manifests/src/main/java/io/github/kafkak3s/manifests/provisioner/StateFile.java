@@ -121,6 +121,11 @@ public final class StateFile {
     });
   }
 
+  /** Returns whether the provisioner exempts a principal, without {@code User:}, from default quotas. */
+  public boolean isUnthrottled(String name) {
+    return has(Kind.UNTHROTTLED, URLEncoder.encode(name, UTF_8));
+  }
+
   /** Returns whether the provisioner only reports differences. */
   public boolean isPaused() {
     return has(Kind.CORRECTIONS, "paused");

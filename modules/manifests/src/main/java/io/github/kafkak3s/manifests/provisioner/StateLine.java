@@ -57,6 +57,12 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     INHERITED,
     /** {@code replaces orders time=-1 id=3fa9c1d2e4b5}: a request to lower a retention limit. */
     REPLACES,
+    /** {@code group workers share.auto.offset.reset=earliest}: the config overrides of a group. */
+    GROUP,
+    /** {@code quota producer_byte_rate=1048576}: a default quota of all users. */
+    QUOTA,
+    /** {@code unthrottled CN%3Dkafka}: a user that default quotas do not limit, URL-encoded. */
+    UNTHROTTLED,
     /** {@code login scram-sha-512}: the users' authentication method. */
     LOGIN,
     /** {@code undeclared revoke}: undeclared users lose their access. */

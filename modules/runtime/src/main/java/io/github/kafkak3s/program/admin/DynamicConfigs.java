@@ -56,7 +56,7 @@ public final class DynamicConfigs {
     return overrides;
   }
 
-  /** Returns the config overrides of each of the given topics or running brokers. */
+  /** Returns the config overrides of each of the given topics, groups or running brokers. */
   public Map<ConfigResource, Map<String, String>> fetchOverrides(
       Collection<ConfigResource> resources) throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> overrides = new HashMap<>();
@@ -64,9 +64,8 @@ public final class DynamicConfigs {
     for (int start = 0; start < all.size(); start += RESOURCES_PER_REQUEST) {
       int end = Math.min(all.size(), start + RESOURCES_PER_REQUEST);
       admin.describeConfigs(all.subList(start, end)).all().get().forEach((resource, config) -> {
-        ConfigSource level = resource.type() == ConfigResource.Type.TOPIC
-            ? ConfigSource.DYNAMIC_TOPIC_CONFIG
-            : ConfigSource.DYNAMIC_BROKER_CONFIG;
+        // The constants for groups are missing from the oldest supported client.
+ConfigSource level = ConfigSource.valueOf("DYNAMIC_" + resource.type() + "_CONFIG");
         overrides.put(resource, overridesAtLevel(config, level));
       });
     }

@@ -1,5 +1,10 @@
 package io.github.kafkak3s.provision.access;
 
+import io.github.kafkak3s.program.state.DesiredState;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.net.URLDecoder;
+import java.util.Collections;
+import java.util.Objects;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
@@ -21,40 +26,74 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 
-/** Compares the quotas of users with the cluster. An instance serves one pass. */
+/** Compares the default quotas and those of users with the cluster. An instance serves one pass. */
 final class QuotaChanges {
+  /** The name of the default user in Kafka's tools. In the Admin API, it has no name. */
+  static final String DEFAULT_USER = "<default>";
+
   private final Admin admin;
   private final ChangeSet changes;
   private final DeclaredUsers users;
   private final UserMemory memory;
+private final Map<String, Double> defaults;
+private final Set<String> programs = new TreeSet<>();
   private final Map<String, Map<String, Double>> declared = new TreeMap<>();
   private final Map<String, Map<String, Double>> quotas = new TreeMap<>();
 
-  QuotaChanges(Admin admin, ChangeSet changes, DeclaredUsers users, UserMemory memory)
+  QuotaChanges(Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users, UserMemory memory)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
     this.users = users;
     this.memory = memory;
-    users.present().forEach(user -> declared.put(users.kafkaNameOf(user), quotasOf(user)));
+    defaults = parse(state.mergedOptionsOfKind("quota"));
+    // Kafka throttles super users too, unless they have a quota of their own.
+    Map<String, Double> unlimited = new TreeMap<>(defaults);
+    unlimited.replaceAll((quota, value) -> (double) Integer.MAX_VALUE);
+    for (Item line : state.itemsOfKind("unthrottled")) {
+      programs.add(URLDecoder.decode(line.name(), UTF_8));
+    }
+    programs.forEach(name -> declared.put(name, new TreeMap<>(unlimited)));
+    declared.put(DEFAULT_USER, defaults);
+    for (Item user : users.present()) {
+      declared.computeIfAbsent(users.kafkaNameOf(user), name -> new TreeMap<>()).putAll(parse(user.options()));
+    }
     ClientQuotaFilter userFilter = ClientQuotaFilter.containsOnly(
         List.of(ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER)));
     admin.describeClientQuotas(userFilter).entities().get().forEach((entity, values) -> {
       String name = entity.entries().get(ClientQuotaEntity.USER);
-      // The default quota for all users has no name.
-      if (name != null) {
-        quotas.put(name, values);
-      }
+      quotas.put(Objects.requireNonNullElse(name, DEFAULT_USER), values);
     });
   }
 
+  /** Returns the users that have quotas, other than the default user and the bundle's programs. */
   Set<String> usersWithQuotas() {
-    return quotas.keySet();
+    Set<String> names = new TreeSet<>(quotas.keySet());
+    names.remove(DEFAULT_USER);
+    names.removeAll(programs);
+    return names;
   }
 
-  private static Map<String, Double> quotasOf(Item line) {
+  /** Compares the default quotas, and the quotas that exempt the bundle's programs from them. */
+  void compareDefaults() {
+    Set<String> exempt = new TreeSet<>(programs);
+    // The state no longer names the programs once the last default quota is removed.
+    quotas.keySet().stream()
+        .filter(name -> !users.isRevoked(name) && quotas.get(name).values().stream().allMatch(value -> value == Integer.MAX_VALUE))
+        .forEach(exempt::add);
+    exempt.removeIf(name -> users.isPresent(name) || name.equals(DEFAULT_USER));
+    exempt.stream().filter(programs::contains).forEach(this::tighten);
+    tighten(DEFAULT_USER);
+    relax(DEFAULT_USER);
+    exempt.forEach(this::relax);
+    if (!defaults.isEmpty()) {
+      reportManualQuotas(DEFAULT_USER);
+    }
+  }
+
+  private static Map<String, Double> parse(Map<String, String> options) {
     Map<String, Double> values = new TreeMap<>();
-    line.options().forEach((quota, text) -> values.put(quota, Double.valueOf(text)));
+    options.forEach((quota, text) -> values.put(quota, Double.valueOf(text)));
     return values;
   }
 
@@ -79,7 +118,8 @@ final class QuotaChanges {
   /** Sets the declared quotas, except that tighter live quotas stay. */
   void tighten(String name) {
     Set<String> selected = new TreeSet<>(declaredFor(name).keySet());
-    selected.removeAll(tighterQuotas(name).keySet());
+    selected.addAll(defaults.keySet());
+selected.removeAll(tighterQuotas(name).keySet());
     change(Stage.SET, name, selected);
   }
 
@@ -119,7 +159,8 @@ final class QuotaChanges {
 
   private Map<String, Double> tighterQuotas(String name) {
     Map<String, Double> tighter = new TreeMap<>(quotas.getOrDefault(name, Map.of()));
-    Map<String, Double> limits = declaredFor(name);
+    Map<String, Double> limits = new TreeMap<>(defaults);
+limits.putAll(declaredFor(name));
     tighter
         .entrySet()
         .removeIf(live ->
@@ -134,17 +175,20 @@ final class QuotaChanges {
     for (String quota : selected) {
       String previous = actual.containsKey(quota) ? " (was " + format(actual.get(quota)) + ")" : "";
       Double value = declaredFor(name).get(quota);
-      if (value == null) {
+      if (Objects.equals(value, actual.get(quota))) {
+continue;
+}
+if (value == null) {
         operations.add(new ClientQuotaAlteration.Op(quota, null));
         differences.add(quota + " removed" + previous);
-      } else if (!value.equals(actual.get(quota))) {
+      } else {
         operations.add(new ClientQuotaAlteration.Op(quota, value));
         differences.add(quota + "=" + format(value) + previous);
       }
     }
     if (!operations.isEmpty()) {
       Subject user = users.subjectOf(name);
-      ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, name));
+      ClientQuotaEntity entity = new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.USER, name.equals(DEFAULT_USER) ? null : name));
       changes.add(
           user,
           stage,

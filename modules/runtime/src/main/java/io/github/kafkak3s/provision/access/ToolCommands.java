@@ -50,7 +50,8 @@ final class ToolCommands {
   }
 
   static String resetQuota(String user, String quota, Optional<String> declaredValue) {
-    return "kafka-configs --alter --entity-type users --entity-name " + quote(user)
+    String entity = user.equals(QuotaChanges.DEFAULT_USER) ? "--entity-default" : "--entity-name " + quote(user);
+return "kafka-configs --alter --entity-type users " + entity
         + declaredValue
             .map(value -> " --add-config " + quota + "=" + value)
             .orElse(" --delete-config " + quota);

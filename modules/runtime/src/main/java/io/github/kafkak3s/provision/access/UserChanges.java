@@ -49,7 +49,7 @@ public final class UserChanges {
     this.users = new DeclaredUsers(state);
     this.memory = new UserMemory(memory);
     this.acls = new AclChanges(admin, changes, state, users, this.memory);
-    this.quotas = new QuotaChanges(admin, changes, users, this.memory);
+    this.quotas = new QuotaChanges(admin, changes, state, users, this.memory);
     this.credentials = reader.read(admin);
     credentials.errors().forEach(error -> changes.report(Subject.USERS, Code.NOT_COMPARED, error));
   }
@@ -73,7 +73,10 @@ public final class UserChanges {
     if (!acls.allowsEveryone()) {
       // A revoked user has no access left that its deny rules or quotas could restrict.
       acls.liftDenyRules(users::isRevoked);
-      quotas.usersWithQuotas().stream().filter(users::isRevoked).forEach(quotas::relax);
+      quotas.usersWithQuotas().stream().filter(users::isRevoked).forEach(name -> {
+quotas.tighten(name);
+quotas.relax(name);
+});
     }
   }
 
@@ -108,6 +111,7 @@ public final class UserChanges {
         .map(users::kafkaNameOf)
         .collect(Collectors.toCollection(LinkedHashSet::new));
     names.forEach(quotas::tighten);
+quotas.compareDefaults();
     acls.addGrants(names);
     changes.apply(log);
     if (passwords.isPresent()) {

@@ -61,9 +61,7 @@ final class ConfigChanges {
             desired.get(MIN_IN_SYNC_REPLICAS_CONFIG), actual.get(MIN_IN_SYNC_REPLICAS_CONFIG))
         ? Optional.empty()
         : EligibleLeaders.reasonToKeepMinIsr(admin, resource);
-    Subject subject = resource.type() == ConfigResource.Type.TOPIC
-        ? Subject.topic(resource.name())
-        : Subject.DEFAULTS;
+    Subject subject = subjectOf(resource);
     if (reasonToWait.isPresent()) {
       changes.report(subject, Code.PARTITION_OFFLINE, description + ": " + reasonToWait.get());
     } else if (!operations.isEmpty()) {
@@ -74,6 +72,13 @@ final class ConfigChanges {
           () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
     }
     return reasonToWait.isPresent();
+  }
+
+  private static Subject subjectOf(ConfigResource resource) {
+    if (resource.type() == ConfigResource.Type.TOPIC) {
+      return Subject.topic(resource.name());
+    }
+    return resource.type() == ConfigResource.Type.BROKER ? Subject.DEFAULTS : Subject.GROUPS;
   }
 
   /** Returns the log line for a change. */

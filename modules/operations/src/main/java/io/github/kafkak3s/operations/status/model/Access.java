@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import io.github.kafkak3s.compiler.cluster.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,15 @@ public record Access(Set<String> mechanisms, Set<Acl> acls, Map<String, Double> 
     /** Returns the name as kafka.yaml has it, with {@code *} after a prefix. */
     public String pattern() {
       return isPrefix ? name + "*" : name;
+    }
+
+    /** Returns whether this ACL allows everything that another ACL applies to. */
+    public boolean covers(Acl other) {
+      return toPermission().covers(other.toPermission());
+    }
+
+    private User.Permission toPermission() {
+      return new User.Permission(isDenied, operation, resource, pattern(), host);
     }
 
     /** Describes the ACL, for example {@code allow read on topic orders.*}. */

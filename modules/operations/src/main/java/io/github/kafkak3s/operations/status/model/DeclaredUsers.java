@@ -90,6 +90,11 @@ public final class DeclaredUsers {
     return !byPrincipal.containsKey(principal) && !state.isExempt(withoutType(principal));
   }
 
+  /** Returns whether a principal exists only for the quotas that exempt the bundle's programs. */
+  public boolean isOnlyUnthrottled(String principal, Access live) {
+    return state.isUnthrottled(withoutType(principal)) && !live.grantsAnything();
+  }
+
   /** Returns whether a principal must have no access at all. */
   public boolean isRevoked(String principal) {
     if (byPrincipal.containsKey(principal)) {

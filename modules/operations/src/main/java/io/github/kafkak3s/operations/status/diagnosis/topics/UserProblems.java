@@ -101,7 +101,8 @@ public final class UserProblems {
     actual.acls().stream()
         .filter(acl -> !acl.isDenied())
         .forEach(acl -> revoked.add(user, "has the ACL: " + acl.describe()));
-    if (!actual.grantsAnything()) {
+    // A manual quota outlasts the revocation.
+if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
       compareQuotas(user, Access.NONE, actual);
     }
   }
@@ -116,7 +117,7 @@ public final class UserProblems {
       String difference = "has the undeclared ACL: " + acl.describe();
       if (acl.isDenied()) {
         denials.add(difference);
-      } else {
+} else if (!isNarrowedDuringPause(acl, wanted, actual)) {
         excess.add(user, difference);
       }
     }
@@ -136,6 +137,10 @@ public final class UserProblems {
     }
   }
 
+  private boolean isNarrowedDuringPause(Access.Acl acl, Access wanted, Access actual) {
+    return provisioning.declared().isPaused() && wanted.aclsNotIn(actual).stream().anyMatch(wider -> wider.covers(acl));
+  }
+
   private void compareQuotas(String user, Access wanted, Access actual) {
     if (!wanted.quotas().equals(actual.quotas())) {
       boolean isTighter = actual.quotas().entrySet().stream()
@@ -143,7 +148,7 @@ public final class UserProblems {
               quota.getValue() < wanted.quotas().getOrDefault(quota.getKey(), Double.MAX_VALUE));
       boolean isKept = isTighter
           && provisioning.keepsRestrictions()
-          && !declared.isRevoked(declared.principalOf(user));
+          ;
       (isKept ? restricted : quotas)
           .add(
               user,
