@@ -141,12 +141,18 @@ class TopicHistoryGoalsTest extends GitProjectCases {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ledger: {}", "ledger: {config: {retention.ms: 7d}}", "ledger: {config: {cleanup.policy: compact}}"})
+  @ValueSource(
+      strings = {
+        "ledger: {}",
+        "ledger: {config: {retention.ms: 7d}}",
+        "ledger: {config: {cleanup.policy: compact}}"
+      })
   void documentedRevertRequestsNothing(String original) throws Exception {
     declare(original);
     commitToMain();
     declare("ledger: {config: {cleanup.policy: delete, retention.ms: -1, retention.bytes: -1}}");
     commitEdits();
+    MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9522"));
 
     String output = revertAsDocumented();
 
@@ -168,7 +174,7 @@ class TopicHistoryGoalsTest extends GitProjectCases {
 
   /** Returns the output of generate. The new commit must pass check against the reverted commit. */
   private String revertAsDocumented() throws Exception {
-    commitToMainAsIs();
+    git("checkout", "-qb", "revert");
     git("revert", "--no-commit", "HEAD");
     git("restore", "--staged", "--worktree", "--source=HEAD", "deploy");
     String output = run(generate);

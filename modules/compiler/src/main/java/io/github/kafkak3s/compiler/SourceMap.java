@@ -186,8 +186,8 @@ public final class SourceMap {
           case RESTORING -> nearestKeyLocation("spec", "restore");
           case TOPIC -> nearestKeyLocation("spec", "topics", state.name());
           case GROUP -> nearestKeyLocation("spec", "groups", state.name());
-case QUOTA, UNTHROTTLED -> nearestKeyLocation("spec", "defaultQuotas", state.name());
-case USER, ALLOW, DENY -> nearestKeyLocation("spec", "users", state.name());
+          case QUOTA, UNTHROTTLED -> nearestKeyLocation("spec", "defaultQuotas", state.name());
+          case USER, ALLOW, DENY -> nearestKeyLocation("spec", "users", state.name());
           default -> state.location();
         })
         .orElseGet(this::topicsOrUsersLocation);

@@ -1,16 +1,16 @@
 package io.github.kafkak3s.compiler;
 
-import io.github.kafkak3s.compiler.spec.Option;
-import io.github.kafkak3s.compiler.spec.GroupSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Field;
+import io.github.kafkak3s.compiler.spec.GroupSpec;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
 import io.github.kafkak3s.compiler.spec.IncludeSpec.Allow;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.compiler.spec.TeamRules;
 import io.github.kafkak3s.compiler.spec.UserSpec;
@@ -110,13 +110,24 @@ public final class TeamLimits {
 
   private void checkGroup(String name, Located<GroupSpec> group) {
     if (!isOwnGroup(name)) {
-      report(group.location(), name, "declare the group " + Texts.quote(name), "rename the group", addTo(Allow.GROUPS, name));
+      report(
+          group.location(),
+          name,
+          "declare the group " + Texts.quote(name),
+          "rename the group",
+          addTo(Allow.GROUPS, name));
     }
     // The brokers write to this topic on the group's behalf.
-    Option deadLetters = group.value().value(GroupSpec.CONFIG).get("errors.deadletterqueue.topic.name");
+    Option deadLetters =
+        group.value().value(GroupSpec.CONFIG).get("errors.deadletterqueue.topic.name");
     String topic = deadLetters == null ? "" : deadLetters.text().strip();
     if (!topic.isEmpty() && !isOwnTopic(topic) && !isListed(Allow.WRITES, topic)) {
-      report(deadLetters.location(), topic, "send dead letters to the topic " + Texts.quote(topic), "choose another topic", addTo(Allow.WRITES, topic));
+      report(
+          deadLetters.location(),
+          topic,
+          "send dead letters to the topic " + Texts.quote(topic),
+          "choose another topic",
+          addTo(Allow.WRITES, topic));
     }
   }
 

@@ -167,7 +167,9 @@ class TeamFilesTest {
 
   @Test
   void deadLetterTopicMustBeWritableByTheTeam() throws IOException {
-    write("shop/team.yaml", HEADER + "spec: {groups: {shop: {config: {errors.deadletterqueue.topic.name: dlq.hr}}}}");
+    write(
+        "shop/team.yaml",
+        HEADER + "spec: {groups: {shop: {config: {errors.deadletterqueue.topic.name: dlq.hr}}}}");
     String limited = LIMITED.replace("dev: , prod: ", "prod: {spec: {version: 4.4.0}}");
 
     assertRejected(limited.formatted(""), "KK0019", "allow.writes");

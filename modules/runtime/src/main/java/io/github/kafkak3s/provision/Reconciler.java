@@ -1,6 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import io.github.kafkak3s.provision.topics.GroupConfigs;
 import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.ledger.BackupLedger;
@@ -18,6 +17,7 @@ import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import io.github.kafkak3s.provision.quorum.FeatureChanges;
 import io.github.kafkak3s.provision.quorum.QuorumScaleUp;
+import io.github.kafkak3s.provision.topics.GroupConfigs;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Properties;
@@ -157,8 +157,8 @@ final class Reconciler implements AutoCloseable {
       steps.apply(Subject.USERS, memory::save);
       steps.apply(Subject.USERS, this::revokeAccess);
       // A share group fixes its start offset as soon as a consumer can read the topic.
-steps.apply(Subject.GROUPS, () -> GroupConfigs.compare(admin, state, changes));
-Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
+      steps.apply(Subject.GROUPS, () -> GroupConfigs.compare(admin, state, changes));
+      Optional<Unapplied> obstacle = topics.run(admin, memory, changes, result);
       if (liveUsers.isPresent()) {
         steps.apply(Subject.USERS, () -> liveUsers.get().grant(passwords, obstacle, log));
         steps.apply(Subject.USERS, memory::save);

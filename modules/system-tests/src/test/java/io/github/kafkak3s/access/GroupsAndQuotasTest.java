@@ -1,20 +1,20 @@
 package io.github.kafkak3s.access;
 
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BrokerJvm;
-import io.github.kafkak3s.provision.Provision;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -25,8 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Deploys group settings and default quotas to a broker, and observes them with clients. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per cluster")
@@ -55,7 +53,8 @@ class GroupsAndQuotasTest {
 
   @Test
   void clientsGetTheDeclaredSettings() throws Exception {
-    Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target", "access").toAbsolutePath()), "groups-");
+    Path directory = Files.createTempDirectory(
+        Files.createDirectories(Path.of("target", "access").toAbsolutePath()), "groups-");
     BrokerJvm.run(Runner.class, directory, List.of());
   }
 
@@ -66,7 +65,8 @@ class GroupsAndQuotasTest {
 
     private Runner(Path root) throws Exception {
       project = new AccessProject(root);
-      broker = new ProjectBroker(root, "127.0." + (2 + ProcessHandle.current().pid() % 250) + ".1", project);
+      broker = new ProjectBroker(
+          root, "127.0." + (2 + ProcessHandle.current().pid() % 250) + ".1", project);
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -82,7 +82,7 @@ class GroupsAndQuotasTest {
         ManualChanges desk = new ManualChanges(admin, "desk");
         broker.provision(Set.of(0));
         desk.awaitBroker();
-        assertEquals(Provision.APPLIED_MESSAGE, broker.provision(Set.of(0)).strip());
+        assertEquals("Topics and users match the declared state.", broker.provision(Set.of(0)).strip());
 
         List<String> jobs = List.of("1", "2", "3", "4", "5");
         produce(credentialsOf("desk"), jobs);
@@ -98,7 +98,11 @@ class GroupsAndQuotasTest {
         project.commit(KAFKA_YAML + "  groups: {worker: {config: {}}}");
         assertTrue(broker.provision(Set.of(0)).contains("share.auto.offset.reset removed"));
         desk.awaitBroker();
-        assertEquals(List.of(), admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().keySet().stream().filter(entity -> entity.entries().containsKey(ClientQuotaEntity.USER)).toList());
+        assertEquals(
+            List.of(),
+            admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().keySet().stream()
+                .filter(entity -> entity.entries().containsKey(ClientQuotaEntity.USER))
+                .toList());
       } finally {
         broker.stop();
       }
@@ -110,11 +114,16 @@ class GroupsAndQuotasTest {
 
     /** Returns the longest throttle time that the broker has imposed, in milliseconds. */
     private static double produce(Properties config, List<String> values) throws Exception {
-      try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      try (var producer =
+          new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
         for (String value : values) {
           producer.send(new ProducerRecord<>("jobs", value)).get();
         }
-        return producer.metrics().values().stream().filter(metric -> metric.metricName().name().equals("produce-throttle-time-max")).mapToDouble(metric -> (Double) metric.metricValue()).max().orElseThrow();
+        return producer.metrics().values().stream()
+            .filter(metric -> metric.metricName().name().equals("produce-throttle-time-max"))
+            .mapToDouble(metric -> (Double) metric.metricValue())
+            .max()
+            .orElseThrow();
       }
     }
 
@@ -122,7 +131,8 @@ class GroupsAndQuotasTest {
       Properties config = credentialsOf("worker");
       config.put("group.id", "worker");
       List<String> values = new ArrayList<>();
-      try (var consumer = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+      try (var consumer =
+          new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
         consumer.subscribe(List.of("jobs"));
         Polling.until("the share consumer has the records", () -> {
           consumer.poll(Duration.ofSeconds(1)).forEach(each -> values.add(each.value()));

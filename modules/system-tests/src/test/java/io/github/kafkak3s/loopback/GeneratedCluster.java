@@ -30,6 +30,7 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -265,6 +266,13 @@ public final class GeneratedCluster implements AutoCloseable {
     for (String small : BareNodes.FAST_TEST_SETTINGS) {
       int equals = small.indexOf('=');
       options = options.with(small.substring(0, equals), small.substring(equals + 1));
+    }
+    for (YamlNode set : objectsOfKind("StatefulSet")) {
+      for (String argument : set.textsAt("spec", "template", "spec", "containers", "0", "args")) {
+        if (argument.endsWith("=" + TokenValidation.HANDLER_CLASS)) {
+          options = options.with(argument.split("=", 3)[1], TokenValidation.HANDLER_CLASS);
+        }
+      }
     }
     return options;
   }

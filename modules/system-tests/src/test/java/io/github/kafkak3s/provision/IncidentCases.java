@@ -1,6 +1,19 @@
 package io.github.kafkak3s.provision;
 
+import java.util.Base64;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlReader;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.CaseFiles;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import io.github.kafkak3s.access.ManualChanges;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
@@ -26,15 +39,10 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 /**
- * Lockouts, reverts and pauses on a shared broker. Each commit gets a new pod. If the system property
- * {@code kafka-k3s.provisioner} names a released provision.jar, that jar deploys the earlier commits.
+ * Lockouts, reverts and pauses on a shared broker. Each commit gets a new pod. The first release with a memory
+ * deploys the earlier commits, unless the system property {@code kafka-k3s.incidents.current} is true.
  */
 final class IncidentCases {
   private static final String NOT_AUTHORIZED = "TopicAuthorizationException";
@@ -59,7 +67,8 @@ final class IncidentCases {
     return Stream.of(
         withEmptyMemory("keeps an open connection locked out", this::keepsOpenConnectionLockedOut),
         withEmptyMemory("never restores a password that was reset", this::keepsPasswordReset),
-        withEmptyMemory("reports a hold whose topic is no longer declared", this::reportsAbandonedHold),
+        withEmptyMemory(
+            "reports a hold whose topic is no longer declared", this::reportsAbandonedHold),
         withEmptyMemory("does not repeat a deletion after a revert", this::keepsReceipts),
         withEmptyMemory("keeps emergency changes while paused", this::keepsEmergencyChanges),
         withEmptyMemory("takes over if its clock was behind", this::takesOverWithEarlierStart));
@@ -69,7 +78,8 @@ final class IncidentCases {
     return dynamicTest(name, () -> {
       String listener = cluster.preferredClientListener();
       Path properties = cluster.writeClientProperties(listener);
-      pod = new WatchingPod(base, properties, cluster.bootstrapServers().get(listener), Duration.ofMillis(20));
+      pod = new WatchingPod(
+          base, properties, cluster.bootstrapServers().get(listener), Duration.ofMillis(20));
       superUser = UserClient.of(properties);
       admin = Admin.create(superUser.options());
       try {
@@ -89,8 +99,10 @@ final class IncidentCases {
     deployEarlier("user thief", "allow thief write topic watched", "allow thief write topic other");
     Properties config = clients.create("thief", LEAKED).options();
     config.put("enable.idempotence", "false");
-    try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-      Executable write = () -> producer.send(new ProducerRecord<>(WatchingPod.TOPIC, "one")).get();
+    try (var producer =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      Executable write =
+          () -> producer.send(new ProducerRecord<>(WatchingPod.TOPIC, "one")).get();
       assertDoesNotThrow(write);
       new ManualChanges(admin, "thief").deny();
 
@@ -99,7 +111,9 @@ final class IncidentCases {
 
       pod.run().awaitLine("set the password of user thief");
       pod.awaitItems("thief manual-deny");
-      assertInstanceOf(TopicAuthorizationException.class, assertThrows(ExecutionException.class, write).getCause());
+      assertInstanceOf(
+          TopicAuthorizationException.class,
+          assertThrows(ExecutionException.class, write).getCause());
     }
   }
 
@@ -119,18 +133,24 @@ final class IncidentCases {
   private void reportsAbandonedHold() throws Exception {
     admin.createTopics(List.of(new NewTopic("adopted", 1, (short) 1))).all().get();
     assertEquals(UserClient.SUCCESS, superUser.produce("adopted", "one"));
-    deployEarlier("topic adopted cleanup.policy=compact", "topic archive retention.ms=-1 retention.bytes=-1");
+    deployEarlier(
+        "topic adopted cleanup.policy=compact", "topic archive retention.ms=-1 retention.bytes=-1");
     pod.awaitItems("adopted keeps-less");
 
     deploy();
     pod.awaitItems("adopted abandoned-hold");
 
-    new DynamicConfigs(admin).set(DynamicConfigs.topicResource("adopted"), "retention.ms", "90000000");
+    new DynamicConfigs(admin)
+        .set(DynamicConfigs.topicResource("adopted"), "retention.ms", "90000000");
     pod.awaitItems();
   }
 
   private void keepsReceipts() throws Exception {
-    String[] deleting = {"topic emptied absent guarded", "topic lowered retention.ms=70000000", "replaces lowered time=-1 id=0123456789abcdef guarded"};
+    String[] deleting = {
+      "topic emptied absent guarded",
+      "topic lowered retention.ms=70000000",
+      "replaces lowered time=-1 id=0123456789abcdef guarded"
+    };
     String[] keeping = {"topic emptied", "topic lowered retention.ms=-1"};
     deployEarlier(keeping);
     deployEarlier(deleting);
@@ -162,7 +182,8 @@ final class IncidentCases {
     assertEquals(UserClient.SUCCESS, clients.create("wide", LEAKED).produce("watched", "one"));
     assertEquals(NOT_AUTHORIZED, clients.create("wide", LEAKED).produce("wages", "one"));
     assertEquals(NOT_AUTHENTICATED, clients.create("erased", LEAKED).produce("watched", "one"));
-    assertEquals(Map.of("retention.ms", "90000000", "retention.bytes", "5000"), overridesOf("wages"));
+    assertEquals(
+        Map.of("retention.ms", "90000000", "retention.bytes", "5000"), overridesOf("wages"));
   }
 
   private void takesOverWithEarlierStart() throws Exception {
@@ -176,10 +197,23 @@ final class IncidentCases {
     pod.run().awaitLine("create topic takeover");
   }
 
-  private void deployEarlier(String... lines) throws Exception {
-    String jar = System.getProperty("kafka-k3s.provisioner");
+private void deployEarlier(String... lines) throws Exception {
     replacePod(lines);
-    pod.start(jar == null ? Provision.class : Program.loaderOf(List.of(Path.of(jar))).loadClass(Provision.class.getName()));
+    pod.start(Boolean.getBoolean("kafka-k3s.incidents.current") ? Provision.class : loadReleasedProvisioner());
+  }
+
+  private Class<?> loadReleasedProvisioner() throws Exception {
+    Path jars = Files.createTempDirectory(base, "released-");
+    Path fixture = CaseFiles.repositoryRoot().resolve("modules/compiler/src/test/resources/released/memory");
+    try (Stream<Path> files = Files.walk(fixture)) {
+      for (Path file : files.filter(each -> each.getFileName().toString().contains("provision-program")).toList()) {
+        YamlNode map = YamlReader.readSingleDocument("", Files.readString(file), YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+        for (YamlMap.Entry jar : map.entriesAt("binaryData")) {
+          Files.write(jars.resolve(jar.name()), Base64.getMimeDecoder().decode(map.textAt("binaryData", jar.name())));
+        }
+      }
+    }
+    return Program.loaderOf(List.of(jars.resolve("provision.jar"))).loadClass(Provision.class.getName());
   }
 
   private void deploy(String... lines) throws Exception {

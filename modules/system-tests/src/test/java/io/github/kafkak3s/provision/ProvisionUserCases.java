@@ -97,7 +97,7 @@ final class ProvisionUserCases {
                 "starts the broker", () -> LocalBundles.startAndAwaitReady(cases.cluster))),
             cases.essentialCases(),
             new WatchCases(cases.cluster, cases.directory, cases::client).cases(),
-new IncidentCases(cases.cluster, cases.directory, cases::client).cases())
+            new IncidentCases(cases.cluster, cases.directory, cases::client).cases())
         .flatMap(group -> group)
         .onClose(cases::close);
   }

@@ -39,11 +39,13 @@ final class ProvisionerRun {
   }
 
   /** Starts a main class that may come from the jar of another release. */
-  static ProvisionerRun inTestJvm(Class<?> main, List<String> arguments, Path output) throws IOException {
+  static ProvisionerRun inTestJvm(Class<?> main, List<String> arguments, Path output)
+      throws IOException {
     PrintStream out = new PrintStream(Files.newOutputStream(output), true, StandardCharsets.UTF_8);
     FutureTask<Integer> run = new FutureTask<>(() -> {
       try (out) {
-        return (Integer) main.getMethod("run", String[].class, PrintStream.class).invoke(null, arguments.toArray(String[]::new), out);
+        return (Integer) main.getMethod("run", String[].class, PrintStream.class)
+            .invoke(null, arguments.toArray(String[]::new), out);
       }
     });
     Thread thread = new Thread(run, "provisioner");

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import org.junit.jupiter.api.AfterEach;
 import static io.github.kafkak3s.compiler.transition.GeneratedCommit.first;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -42,6 +41,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -238,7 +238,8 @@ class RetentionGuardTest {
   @Test
   void documentedRevertKeepsTheRecords() throws Exception {
     createFilledTopic("undone", FOREVER);
-    GeneratedCommit raised = first(topic("undone", "retention.ms: 7d")).next(topic("undone", "retention.ms: -1"));
+    GeneratedCommit raised =
+        first(topic("undone", "retention.ms: 7d")).next(topic("undone", "retention.ms: -1"));
     deploy(raised, APPLIED);
 
     deploy(raised.revertTo(topic("undone", "retention.ms: 7d")), HELD);
@@ -258,14 +259,16 @@ class RetentionGuardTest {
 
     deploy(deleted, HELD);
 
-    assertTrue(deploy(recreated.nextAfter("third", absent), APPLIED).contains("delete topic emptied"));
+    assertTrue(
+        deploy(recreated.nextAfter("third", absent), APPLIED).contains("delete topic emptied"));
   }
 
   @Test
   void localBrokersRepeatADeletionWithTheSameId() throws Exception {
     for (int edit = 0; edit < 2; edit++) {
       deploy(List.of("cluster local", "topic scratch"), APPLIED);
-      assertTrue(deploy(List.of("cluster local", "topic scratch absent id=1"), APPLIED).contains("delete topic scratch"));
+      assertTrue(deploy(List.of("cluster local", "topic scratch absent id=1"), APPLIED)
+          .contains("delete topic scratch"));
     }
   }
 

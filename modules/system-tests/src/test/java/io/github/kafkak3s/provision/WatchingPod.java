@@ -80,11 +80,12 @@ final class WatchingPod implements AutoCloseable {
   }
 
   void start() throws Exception {
-start(Provision.class);
-}
+    start(Provision.class);
+  }
 
-void start(Class<?> main) throws Exception {
-run = ProvisionerRun.inTestJvm(main, 
+  void start(Class<?> main) throws Exception {
+    run = ProvisionerRun.inTestJvm(
+        main,
         List.of(
             "--watch=" + pod,
             "--interval-ms=" + interval.toMillis(),

@@ -84,9 +84,12 @@ public record CompileStep(
 
   private List<ParentCommit> readParents() {
     List<ParentCommit> parents = new ArrayList<>();
+    boolean isReverting = ChangedFiles.isReverting(outputDirectory);
     ChangedFiles.sinceParents(outputDirectory)
         .forEach((id, changes) -> parents.add(new ParentCommit(
-            id, committed.ofOtherCommit(id + ":" + relativeOutputPath(), changes.oldContents()))));
+            id,
+            committed.ofOtherCommit(id + ":" + relativeOutputPath(), changes.oldContents()),
+            isReverting)));
     return parents;
   }
 

@@ -48,7 +48,7 @@ public record Cluster(
     List<Pool> pools,
     List<ResolvedDisruptionBudget> budgets,
     List<Topic> topics,
-Map<String, Map<String, String>> groups,
+    Map<String, Map<String, String>> groups,
     Optional<Security> security) {
   public KafkaSpec spec() {
     return file.spec();
@@ -151,11 +151,13 @@ Map<String, Map<String, String>> groups,
   }
 
   /**
-   * Returns whether the cluster needs the provisioner. It does if it declares topics, users, groups or quotas, has
-   * been scaled up, or has replicas to move.
+   * Returns whether the cluster needs the provisioner. It does if it declares topics, users, groups
+   * or quotas, has been scaled up, or has replicas to move.
    */
   public boolean needsProvisioner() {
-    return !topics.isEmpty() || !groups.isEmpty() || !spec().value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
+    return !topics.isEmpty()
+        || !groups.isEmpty()
+        || !spec().value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
         || managesUsers()
         || isScaledUp()
         || ReplicaMoves.of(this).needProvisioner()

@@ -124,7 +124,6 @@ public final class ClusterResolver {
         ? List.of()
         : new TopicResolver(spec, catalogue, resolved, findings).resolve();
     Cluster cluster = new Cluster(
-
         file,
         versions,
         previous,
@@ -135,7 +134,8 @@ public final class ClusterResolver {
         resolved,
         budgets,
         topics,
-        new GroupResolver(catalogue, resolved, findings).resolve(spec), security);
+        new GroupResolver(catalogue, resolved, findings).resolve(spec),
+        security);
     checkPassThroughFields(cluster);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);

@@ -53,7 +53,10 @@ public record CommittedTopics(
    * without a memory has left no receipt, so its deletion must not run again after an upgrade.
    */
   Optional<Boolean> guardOfDeletion(Topic topic) {
-    return Optional.ofNullable(deletions.get(topic.name()))
-        .map(line -> line.isGuarded() || !isRemembered);
+    return deletionOf(topic).map(line -> line.isGuarded() || !isRemembered);
+  }
+
+  Optional<StateLine> deletionOf(Topic topic) {
+    return Optional.ofNullable(deletions.get(topic.name()));
   }
 }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.TopicRules.UNKNOWN_OPTION;
+
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.KafkaOption;
@@ -15,10 +16,13 @@ import java.util.TreeMap;
 
 /** Validates the config overrides of a topic or a group against a Kafka release. */
 record ConfigOverrides(OptionScope scope, OptionCatalogue catalogue, Findings findings) {
-  /** Returns the valid overrides in Kafka's canonical form, sorted by name, and reports the others. */
+  /**
+   * Returns the valid overrides in Kafka's canonical form, sorted by name, and reports the others.
+   */
   Map<String, String> resolve(Map<String, Option> options) {
     Map<String, String> config = new TreeMap<>();
-    options.forEach((name, option) -> validateConfigValue(name, option).ifPresent(text -> config.put(name, text)));
+    options.forEach((name, option) ->
+        validateConfigValue(name, option).ifPresent(text -> config.put(name, text)));
     return config;
   }
 
@@ -40,7 +44,8 @@ record ConfigOverrides(OptionScope scope, OptionCatalogue catalogue, Findings fi
       findings.add(
           UNKNOWN_OPTION,
           option.location(),
-          "%s contains a variable (${…}), but variables are not expanded in a %s's config".formatted(name, noun()),
+          "%s contains a variable (${…}), but variables are not expanded in a %s's config"
+              .formatted(name, noun()),
           "write the value itself");
       return Optional.empty();
     }
@@ -48,7 +53,9 @@ record ConfigOverrides(OptionScope scope, OptionCatalogue catalogue, Findings fi
     if (problem.isEmpty() && status.option().isEmpty() && text.matches("(?s).*\\s.*|")) {
       problem = Optional.of("the value is empty or contains a space");
     }
-    String value = problem.isPresent() ? text : status.option().map(definition -> definition.normalize(text)).orElse(text);
+    String value = problem.isPresent()
+        ? text
+        : status.option().map(definition -> definition.normalize(text)).orElse(text);
     if (problem.isEmpty() && scope == OptionScope.GROUP && value.matches("(?s).*\\s.*")) {
       problem = Optional.of("the value contains a space");
     }
@@ -82,5 +89,4 @@ record ConfigOverrides(OptionScope scope, OptionCatalogue catalogue, Findings fi
         .map(KafkaOption::name)
         .findFirst();
   }
-
 }

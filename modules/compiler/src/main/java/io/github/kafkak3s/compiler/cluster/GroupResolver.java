@@ -1,19 +1,18 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.UNKNOWN_OPTION;
+
 import io.github.kafkak3s.compiler.spec.GroupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
-import io.github.kafkak3s.core.kafka.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
 /** Resolves the declared groups, and reports settings that the brokers would reject. */
 record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findings) {
@@ -22,14 +21,17 @@ record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findi
     Map<String, Located<GroupSpec>> declared = spec.value(KafkaSpec.GROUPS);
     Map<String, Map<String, String>> groups = new TreeMap<>();
     if (!declared.isEmpty() && catalogue.names(OptionScope.GROUP).isEmpty()) {
-      findings.add(WRONG_TYPE, declared.values().iterator().next().location(),
+      findings.add(
+          WRONG_TYPE,
+          declared.values().iterator().next().location(),
           "groups have no settings in Kafka " + catalogue.release().version(),
           "remove spec.groups, or upgrade to Kafka 4.0 or later");
       return groups;
     }
     declared.forEach((name, group) -> {
       Map<String, Option> options = group.value().value(GroupSpec.CONFIG);
-      Map<String, String> config = new ConfigOverrides(OptionScope.GROUP, catalogue, findings).resolve(options);
+      Map<String, String> config =
+          new ConfigOverrides(OptionScope.GROUP, catalogue, findings).resolve(options);
       config.forEach((property, value) -> {
         checkBound("min", property, value, options.get(property));
         checkBound("max", property, value, options.get(property));
@@ -39,7 +41,10 @@ record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findi
     return groups;
   }
 
-  /** For example, {@code group.share.max.session.timeout.ms} limits {@code share.session.timeout.ms}. */
+  /**
+   * For example, {@code group.share.max.session.timeout.ms} limits
+   * {@code share.session.timeout.ms}.
+   */
   private void checkBound(String side, String property, String value, Option option) {
     String bound = "group." + property.replaceFirst("\\.(num\\.)?", "." + side + ".");
     if (catalogue.findBrokerProperty(bound).isEmpty() || !isNumber(value)) {
@@ -47,13 +52,17 @@ record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findi
     }
     long number = Long.parseLong(value);
     Pool.nodesOf(pools).stream()
-        .map(node -> node.options().getOrDefault(bound, catalogue.defaultOf(bound)).strip())
+        .map(node ->
+            node.options().getOrDefault(bound, catalogue.defaultOf(bound)).strip())
         .filter(GroupResolver::isNumber)
         .map(Long::valueOf)
         .filter(limit -> side.equals("min") ? number < limit : number > limit)
         .findFirst()
-        .ifPresent(limit -> findings.add(UNKNOWN_OPTION, option.location(),
-            "Kafka would reject %s=%s, because the cluster has %s=%s".formatted(property, value, bound, limit),
+        .ifPresent(limit -> findings.add(
+            UNKNOWN_OPTION,
+            option.location(),
+            "Kafka would reject %s=%s, because the cluster has %s=%s"
+                .formatted(property, value, bound, limit),
             "set it to %s, or change %s in spec.config".formatted(limit, bound)));
   }
 

@@ -90,8 +90,11 @@ record MetricsResolver(Findings findings) {
         List.of(new Permission("describe", "topic", "*"), new Permission("describe", "group", "*"));
     // The exporter transfers no records, so no other default quota can throttle it.
     String quota = "request_percentage";
-    Map<String, Integer> quotas = spec.value(KafkaSpec.DEFAULT_QUOTAS).containsKey(quota) ? Map.of(quota, Integer.MAX_VALUE) : Map.of();
-    return Optional.of(new User(Metrics.EXPORTER_USER, false, permissions, quotas, Optional.empty()));
+    Map<String, Integer> quotas = spec.value(KafkaSpec.DEFAULT_QUOTAS).containsKey(quota)
+        ? Map.of(quota, Integer.MAX_VALUE)
+        : Map.of();
+    return Optional.of(
+        new User(Metrics.EXPORTER_USER, false, permissions, quotas, Optional.empty()));
   }
 
   static boolean needsExporterUser(KafkaSpec spec) {

@@ -94,7 +94,9 @@ record NameChecks(boolean isScaledUp, Findings findings) {
 
   private static boolean hasTopicsOrUsers(KafkaSpec spec) {
     return !spec.value(KafkaSpec.TOPICS).isEmpty()
-        || !spec.value(KafkaSpec.USERS).isEmpty() || !spec.value(KafkaSpec.GROUPS).isEmpty() || !spec.value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
+        || !spec.value(KafkaSpec.USERS).isEmpty()
+        || !spec.value(KafkaSpec.GROUPS).isEmpty()
+        || !spec.value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
         || spec.value(KafkaSpec.PROVISIONER).revokesUndeclaredUsers()
         || MetricsResolver.needsExporterUser(spec);
   }

@@ -130,7 +130,11 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
           status.message(),
           "remove the property, and set the level in spec.logging.root, or for one logger in spec.logging.loggers");
     } else if (catalogue.findProperty(OptionScope.GROUP, name).isPresent()) {
-      findings.add(CompilerRules.MISPLACED_PROPERTY, option.keyLocation(), status.message(), "move the property to spec.groups.<group id>.config");
+      findings.add(
+          CompilerRules.MISPLACED_PROPERTY,
+          option.keyLocation(),
+          status.message(),
+          "move the property to spec.groups.<group id>.config");
     } else {
       report(CompilerRules.MISPLACED_PROPERTY, option, status);
     }

@@ -96,8 +96,11 @@ final class SecurityResolver {
               + "full access",
           "set \"authentication: scram-sha-512\", or remove spec.users");
     }
-    if (!spec.value(KafkaSpec.DEFAULT_QUOTAS).isEmpty() && authentication.value() == Authentication.NONE) {
-      findings.add(MISSING_FIELD, spec.get(KafkaSpec.DEFAULT_QUOTAS).location(),
+    if (!spec.value(KafkaSpec.DEFAULT_QUOTAS).isEmpty()
+        && authentication.value() == Authentication.NONE) {
+      findings.add(
+          MISSING_FIELD,
+          spec.get(KafkaSpec.DEFAULT_QUOTAS).location(),
           "spec.defaultQuotas requires authentication. Without it, all clients are the same user, and would share one quota",
           "set \"authentication: scram-sha-512\", or remove spec.defaultQuotas");
     }

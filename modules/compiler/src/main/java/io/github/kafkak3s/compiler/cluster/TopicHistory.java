@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,13 +23,16 @@ import java.util.function.Supplier;
  * @param generated the topics in the output directory
  * @param parents the topics of the last commit, or of both sides of a merge, by commit id. Without
  *     Git, the output directory is the only parent
+ * @param isReverting whether the next commit is a revert, which requests no deletion
  */
 public record TopicHistory(
-    CommittedTopics generated, Supplier<SortedMap<String, CommittedTopics>> parents) {
+    CommittedTopics generated,
+    Supplier<SortedMap<String, CommittedTopics>> parents,
+    BooleanSupplier isReverting) {
   /** The history of a cluster that has no bundle yet. */
-  public static final TopicHistory NONE = new TopicHistory(CommittedTopics.NONE, TreeMap::new);
+  public static final TopicHistory NONE =
+      new TopicHistory(CommittedTopics.NONE, TreeMap::new, () -> false);
 
-  /** The provisioner recognizes the ids of earlier releases by their length of 12. */
   private static final int ID_LENGTH = 16;
 
   /**
@@ -50,6 +54,7 @@ public record TopicHistory(
       requests.addAll(requestsOfParents(topic));
       for (RetentionLimit limit : RetentionLimit.values()) {
         findReduction(topic, limit, nextDefaults)
+            .filter(reduction -> !isReverting.getAsBoolean())
             .ifPresent(reduction -> addRequest(topic, reduction, requests));
       }
     }
@@ -71,6 +76,26 @@ public record TopicHistory(
             .flatMap(parent -> parent.guardOfDeletion(topic).stream())
             .reduce(Boolean::logicalOr))
         .orElseGet(this::isRemembered);
+  }
+
+  /**
+   * Returns the id under which the provisioner records a topic's deletion. An existing line keeps
+   * its id. The lines of earlier releases have none, because their receipts use the topic's name.
+   */
+  public Optional<String> deletionIdOf(Topic topic) {
+    Optional<StateLine> existing = generated
+        .deletionOf(topic)
+        .or(() -> parents.get().values().stream()
+            .flatMap(parent -> parent.deletionOf(topic).stream())
+            .findFirst());
+    if (existing.isPresent()) {
+      return existing.get().id();
+    }
+    if (isReverting.getAsBoolean()) {
+      return Optional.of(StateLine.REVERTED_ID);
+    }
+    String source = topic.name() + " " + String.join(" ", parents.get().keySet());
+    return Optional.of(new Checksum().add(source).toHexAndReset().substring(0, ID_LENGTH));
   }
 
   private boolean isRemembered() {

@@ -5,21 +5,16 @@ import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_SPARE_REPLICA
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.COLLIDING_NAMES;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.RETENTION_WITHOUT_EFFECT;
-import static io.github.kafkak3s.core.diagnostics.TopicRules.UNKNOWN_OPTION;
 
 import io.github.kafkak3s.compiler.spec.DisruptionBudgetSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
-import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
-import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
-import io.github.kafkak3s.core.kafka.OptionStatus;
-import io.github.kafkak3s.core.kafka.PropertyUnit;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +118,8 @@ final class TopicResolver {
       }
       return new Topic(name, true, Optional.empty(), Optional.empty(), Map.of());
     }
-    Map<String, String> config = new ConfigOverrides(OptionScope.TOPIC, catalogue, findings).resolve(spec.value(TopicSpec.CONFIG));
+    Map<String, String> config = new ConfigOverrides(OptionScope.TOPIC, catalogue, findings)
+        .resolve(spec.value(TopicSpec.CONFIG));
     checkReplicas(name, spec, config, located.location());
     checkRetention(name, located, config);
     tiered.check(name, spec.value(TopicSpec.CONFIG), config);

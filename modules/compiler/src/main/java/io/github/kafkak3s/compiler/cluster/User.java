@@ -39,8 +39,14 @@ public record User(
 
     /** Returns whether this entry allows everything that another entry applies to. */
     public boolean covers(Permission other) {
-      boolean coversNames = pattern.endsWith("*") ? other.pattern.startsWith(pattern.substring(0, pattern.length() - 1)) : pattern.equals(other.pattern);
-      return !isDenied && coversNames && resource.equals(other.resource) && List.of("all", other.operation).contains(operation) && List.of("*", other.host).contains(host);
+      boolean coversNames = pattern.endsWith("*")
+          ? other.pattern.startsWith(pattern.substring(0, pattern.length() - 1))
+          : pattern.equals(other.pattern);
+      return !isDenied
+          && coversNames
+          && resource.equals(other.resource)
+          && List.of("all", other.operation).contains(operation)
+          && List.of("*", other.host).contains(host);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.plan;
 
-import java.util.HashMap;
 import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
@@ -13,6 +12,7 @@ import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class AccessChanges {
     List<Change> changes = new ArrayList<>();
     compareAuthorization().ifPresent(changes::add);
     compareUndeclaredUsers().ifPresent(changes::add);
-compareDefaultQuotas().ifPresent(changes::add);
+    compareDefaultQuotas().ifPresent(changes::add);
     UserDifference.between(before, after).forEach(user -> changes.add(describe(user)));
     return changes;
   }
@@ -86,8 +86,10 @@ compareDefaultQuotas().ifPresent(changes::add);
     if (user.kind() != DifferenceKind.CHANGED) {
       return user.kind() == DifferenceKind.ADDED;
     }
-    boolean gainsAccess = user.gained().stream().anyMatch(acl -> !acl.isDenied() && user.lost().stream().noneMatch(lost -> lost.covers(acl)));
-return gainsAccess
+    boolean gainsAccess = user.gained().stream()
+        .anyMatch(
+            acl -> !acl.isDenied() && user.lost().stream().noneMatch(lost -> lost.covers(acl)));
+    return gainsAccess
         || user.lost().stream().anyMatch(Permission::isDenied)
         || !user.quotasBefore().equals(user.quotasAfter());
   }
@@ -144,11 +146,14 @@ return gainsAccess
       return Optional.empty();
     }
     if (after.desiredState().lines(Kind.LOGIN).isEmpty()) {
-      details = List.of(Detail.of("state", "no longer declared, but stay in Kafka, because no provisioner manages users any more"));
+      details = List.of(Detail.of(
+          "state",
+          "no longer declared, but stay in Kafka, because no provisioner manages users any more"));
     } else if (after.desiredState().isPaused()) {
       details.add(ClusterChanges.WAITS_WHILE_PAUSED);
     }
-    return Optional.of(Change.unnamed(Section.ACCESS, Action.CHANGE, Subject.DEFAULT_QUOTAS, details));
+    return Optional.of(
+        Change.unnamed(Section.ACCESS, Action.CHANGE, Subject.DEFAULT_QUOTAS, details));
   }
 
   private static Map<String, String> defaultQuotasOf(IndexedBundle bundle) {

@@ -18,7 +18,12 @@ record GroupChanges(StateFile before, StateFile after) {
     List<Change> changes = new ArrayList<>();
     for (String name : Keys.union(former, next)) {
       if (!next.containsKey(name)) {
-        changes.add(Change.named(Section.GROUPS, Action.CHANGE, Subject.GROUP, name, List.of(Detail.of("state", "no longer declared, but keeps its settings"))));
+        changes.add(Change.named(
+            Section.GROUPS,
+            Action.CHANGE,
+            Subject.GROUP,
+            name,
+            List.of(Detail.of("state", "no longer declared, but keeps its settings"))));
       } else if (!next.get(name).equals(former.get(name))) {
         Action action = Action.of(former.containsKey(name), true);
         List<Detail> details = Detail.between(former.getOrDefault(name, Map.of()), next.get(name));
@@ -35,6 +40,7 @@ record GroupChanges(StateFile before, StateFile after) {
   }
 
   private static Map<String, Map<String, String>> configsOf(StateFile state) {
-    return state.lines(StateLine.Kind.GROUP).stream().collect(Collectors.toMap(StateLine::name, StateLine::settings, (first, last) -> last));
+    return state.lines(StateLine.Kind.GROUP).stream()
+        .collect(Collectors.toMap(StateLine::name, StateLine::settings, (first, last) -> last));
   }
 }

@@ -9,6 +9,7 @@ import io.github.kafkak3s.compiler.transition.DifferenceKind;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.TopicDifference;
 import io.github.kafkak3s.core.kafka.TopicRetention;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,12 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     TopicPermissions permissions = new TopicPermissions(after.desiredState());
     List<Change> changes = new ArrayList<>();
     for (TopicDifference topic : TopicDifference.between(before, after)) {
+      if (isRevertedDeletion(topic)) {
+        Detail effect = Detail.of("state", "declared absent again, but a revert deletes no topic");
+        changes.add(Change.named(
+            Section.TOPICS, Action.CHANGE, Subject.TOPIC, topic.name(), List.of(effect)));
+        continue;
+      }
       List<Detail> details = new ArrayList<>(detailsOf(topic, permissions));
       topic.requestedLosses().forEach(loss -> details.add(describeRequest(topic, loss)));
       if (after.desiredState().isPaused() && waitsWhilePaused(topic)) {
@@ -40,6 +47,14 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     }
     loweredDefaults().ifPresent(changes::add);
     return changes;
+  }
+
+  private boolean isRevertedDeletion(TopicDifference topic) {
+    return after
+        .desiredState()
+        .find(StateLine.Kind.TOPIC, topic.name())
+        .flatMap(StateLine::id)
+        .equals(Optional.of(StateLine.REVERTED_ID));
   }
 
   private static List<Detail> detailsOf(TopicDifference topic, TopicPermissions permissions) {

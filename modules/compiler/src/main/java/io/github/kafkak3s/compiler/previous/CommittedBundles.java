@@ -81,6 +81,11 @@ public final class CommittedBundles {
     return new CommittedBundles(output, name, changedFiles, new Memoized<>(reader));
   }
 
+  /** Returns whether the next commit is a {@code git revert}. */
+  public boolean isReverting() {
+    return parents().stream().anyMatch(ParentCommit::precedesRevert);
+  }
+
   /** Returns the parents of the next commit. Without Git, these bundles are the only parent. */
   public List<ParentCommit> parents() {
     return parents.get().isEmpty() ? List.of(new ParentCommit("", this)) : parents.get();

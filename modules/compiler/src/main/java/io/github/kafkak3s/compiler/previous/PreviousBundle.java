@@ -65,7 +65,9 @@ public record PreviousBundle(
         reader.readQuorum(sets, configMaps),
         reader.readPlacement(),
         new TopicHistory(
-            reader.readTopics(), new Memoized<>(() -> readParentTopics(committed, directory))));
+            reader.readTopics(),
+            new Memoized<>(() -> readParentTopics(committed, directory)),
+            committed::isReverting));
     // A move to another namespace creates a new cluster, which has not been scaled up.
     if (state.quorum().isScaledUp() && !isInNamespaceOf(file, files)) {
       state = PreviousState.NONE;

@@ -47,7 +47,8 @@ public final class NameSections {
         .distinct()
         .toList();
     Stream.concat(
-            Stream.concat(cluster.topics().stream().map(Topic::name), cluster.groups().keySet().stream()),
+            Stream.concat(
+                cluster.topics().stream().map(Topic::name), cluster.groups().keySet().stream()),
             cluster.security().stream()
                 .flatMap(security -> security.users().stream())
                 .map(User::name))

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.spec.Located;
-import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -13,6 +11,7 @@ import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.version.Feature;
@@ -24,6 +23,7 @@ import java.net.URLEncoder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Renders the provisioner's input files: the desired state and the client properties. */
@@ -80,11 +80,16 @@ public final class ProvisionState {
           && cluster.previous().topics().isDeletionGuarded(topic)) {
         text.append(' ').append(StateLine.GUARDED);
       }
+      if (topic.isAbsent() && cluster.has(Feature.PERMANENT_RECEIPTS)) {
+        cluster.previous().topics().deletionIdOf(topic).ifPresent(id -> text.append(" id=" + id));
+      }
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
       appendSettingsAndNewline(topic.config(), text);
     }
-    cluster.groups().forEach((name, config) -> appendSettingsAndNewline(config, text.append("group " + name)));
+    cluster
+        .groups()
+        .forEach((name, config) -> appendSettingsAndNewline(config, text.append("group " + name)));
     appendDefaultQuotas(cluster, text);
     cluster
         .security()
@@ -98,7 +103,8 @@ public final class ProvisionState {
   }
 
   private static void appendDefaultQuotas(Cluster cluster, StringBuilder text) {
-    Map<String, Integer> quotas = new TreeMap<>(Located.withoutLocations(cluster.spec().value(KafkaSpec.DEFAULT_QUOTAS)));
+    Map<String, Integer> quotas =
+        new TreeMap<>(Located.withoutLocations(cluster.spec().value(KafkaSpec.DEFAULT_QUOTAS)));
     quotas.forEach((name, value) -> text.append("quota " + name + "=" + value + "\n"));
     if (!quotas.isEmpty()) {
       // The provisioner, backups and restores authenticate with the Kafka nodes' certificate.

@@ -4,7 +4,8 @@ import java.util.Map;
 
 /** An entry of {@code spec.groups}. */
 public final class GroupSpec extends SpecSection<GroupSpec> {
-  static final ValueType<String> NAME = ValueTypes.name("a group name", "up to 249 letters, digits, '.', '_', '-' and '@'", "[A-Za-z0-9._@-]+", 249);
+  static final ValueType<String> NAME = ValueTypes.name(
+      "a group name", "up to 249 letters, digits, '.', '_', '-' and '@'", "[A-Za-z0-9._@-]+", 249);
 
   static final SectionType<GroupSpec> SECTION_TYPE = new SectionType<>("a group", GroupSpec::new);
 

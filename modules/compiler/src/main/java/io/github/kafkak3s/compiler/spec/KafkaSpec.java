@@ -162,15 +162,23 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           "none",
           "The users to create and update in the running cluster, with their ACLs and quotas,"
               + " by name.");
-  public static final Field<KafkaSpec, Map<String, Located<Integer>>> DEFAULT_QUOTAS = SECTION_TYPE.optional(
-      "defaultQuotas", QuotaType.BY_NAME, Map.of(), "none",
-      "The quotas of each user that does not set them itself, such as `{producer_byte_rate: 10Mi}`."
-          + " Requires `authentication`. The bundle's own programs are exempt.");
+  public static final Field<KafkaSpec, Map<String, Located<Integer>>> DEFAULT_QUOTAS =
+      SECTION_TYPE.optional(
+          "defaultQuotas",
+          QuotaType.BY_NAME,
+          Map.of(),
+          "none",
+          "The quotas of each user that does not set them itself, such as `{producer_byte_rate: 10Mi}`."
+              + " Requires `authentication`. The bundle's own programs are exempt.");
 
-  public static final Field<KafkaSpec, Map<String, Located<GroupSpec>>> GROUPS = SECTION_TYPE.optional(
-      "groups", ValueTypes.mapOf(GroupSpec.NAME, GroupSpec.SECTION_TYPE), Map.of(), "none",
-      "The settings of consumer, share and streams groups, by group id. Requires Kafka 4.0 or"
-          + " later. Undeclared groups are left unchanged.");
+  public static final Field<KafkaSpec, Map<String, Located<GroupSpec>>> GROUPS =
+      SECTION_TYPE.optional(
+          "groups",
+          ValueTypes.mapOf(GroupSpec.NAME, GroupSpec.SECTION_TYPE),
+          Map.of(),
+          "none",
+          "The settings of consumer, share and streams groups, by group id. Requires Kafka 4.0 or"
+              + " later. Undeclared groups are left unchanged.");
 
   public static final Field<KafkaSpec, BackupSpec> BACKUP = SECTION_TYPE.optional(
       "backup",

@@ -12,12 +12,11 @@ import java.util.Optional;
 /** The value of a client quota: a positive integer or, for a byte rate, a size per second. */
 record QuotaType() implements ValueType.Scalar<Integer> {
   static final ValueType<Map<String, Located<Integer>>> BY_NAME = ValueTypes.mapOf(
-          ValueTypes.text(
-              "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
-                  + " controller_mutation_rate)",
-              "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
-          new QuotaType());
-
+      ValueTypes.text(
+          "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
+              + " controller_mutation_rate)",
+          "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
+      new QuotaType());
 
   @Override
   public Optional<Integer> parse(YamlScalar scalar, Findings findings) {

@@ -6,8 +6,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.List;
 
 /**
- * A file with the topics, users and groups of one team. It has the layout of kafka.yaml, so a field has the
- * same path in both kinds of file.
+ * A file with the topics, users and groups of one team. It has the layout of kafka.yaml, so a field
+ * has the same path in both kinds of file.
  *
  * @param text the content of the file
  * @param root the parsed document
@@ -18,7 +18,8 @@ public record TeamFile(String text, YamlMap root, IncludeSpec include) {
   static final String KIND = "KafkaTeam";
 
   /** The fields of {@code spec} that a team file may set. */
-  static final List<Field<KafkaSpec, ?>> FIELDS = List.of(KafkaSpec.TOPICS, KafkaSpec.USERS, KafkaSpec.GROUPS);
+  static final List<Field<KafkaSpec, ?>> FIELDS =
+      List.of(KafkaSpec.TOPICS, KafkaSpec.USERS, KafkaSpec.GROUPS);
 
   /** Returns the name of the file in source locations. */
   public String name() {

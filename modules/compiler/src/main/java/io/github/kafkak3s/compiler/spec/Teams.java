@@ -38,7 +38,7 @@ record Teams(List<TeamFile> files, List<String> environments) {
           .toList();
       reportDuplicates(documents, KafkaSpec.TOPICS, "topic", findings);
       reportDuplicates(documents, KafkaSpec.USERS, "user", findings);
-reportDuplicates(documents, KafkaSpec.GROUPS, "group", findings);
+      reportDuplicates(documents, KafkaSpec.GROUPS, "group", findings);
     }
     return new Teams(List.copyOf(files), environments);
   }

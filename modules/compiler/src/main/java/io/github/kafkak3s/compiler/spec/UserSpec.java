@@ -1,12 +1,13 @@
 package io.github.kafkak3s.compiler.spec;
 
 import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
+
+import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlScalar;
-import java.util.Optional;
-import io.github.kafkak3s.compiler.spec.SpecSection.ParsedEntries;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** An entry of {@code spec.users}. */
@@ -23,7 +24,7 @@ public final class UserSpec extends SpecSection<UserSpec> {
       "[A-Za-z0-9_][A-Za-z0-9._@-]*",
       63);
 
-static final ValueType<String> NAME = new NameType();
+  static final ValueType<String> NAME = new NameType();
 
   private static final ValueType<List<Located<String>>> PATTERNS =
       ValueTypes.listOf(ValueTypes.text(
@@ -80,7 +81,8 @@ static final ValueType<String> NAME = new NameType();
       "none",
       "Additional ACLs, such as `{operations: [describe], resource: group, name: \"*\"}`.");
   public static final Field<UserSpec, Map<String, Located<Integer>>> QUOTAS = SECTION_TYPE.optional(
-      "quotas", QuotaType.BY_NAME,
+      "quotas",
+      QuotaType.BY_NAME,
       Map.of(),
       "none",
       "Kafka client quotas, such as `{producer_byte_rate: 10Mi}`. Rates are per second and broker.");
@@ -228,23 +230,34 @@ static final ValueType<String> NAME = new NameType();
     }
   }
 
-/** Adds help for the names that other tools use for the default quota. */
+  /** Adds help for the names that other tools use for the default quota. */
   private record NameType() implements ValueType.Scalar<String> {
     @Override
     public Optional<String> parse(YamlScalar scalar, Findings findings) {
       if (Set.of("*", "<default>").contains(scalar.text())) {
-        return ValueTypes.reportInvalid(scalar, description(), "declare each user by name. To set quotas for all users, use spec.defaultQuotas", INVALID_NAME, findings);
+        return ValueTypes.reportInvalid(
+            scalar,
+            description(),
+            "declare each user by name. To set quotas for all users, use spec.defaultQuotas",
+            INVALID_NAME,
+            findings);
       }
       return NAME_SYNTAX.read(scalar, findings);
     }
 
     @Override
-    public Map<String, Object> schema(boolean partial) { return NAME_SYNTAX.schema(partial); }
+    public Map<String, Object> schema(boolean partial) {
+      return NAME_SYNTAX.schema(partial);
+    }
 
     @Override
-    public String description() { return NAME_SYNTAX.description(); }
+    public String description() {
+      return NAME_SYNTAX.description();
+    }
 
     @Override
-    public String describeForReferencePage(Map<String, String> types) { return NAME_SYNTAX.describeForReferencePage(types); }
+    public String describeForReferencePage(Map<String, String> types) {
+      return NAME_SYNTAX.describeForReferencePage(types);
+    }
   }
 }

@@ -12,7 +12,7 @@ public enum DifferenceKind {
   ADDED,
   /** Declared in both bundles. */
   CHANGED,
-  /** Newly declared absent. */
+  /** Newly declared absent, or declared absent again under another id. */
   DELETED,
   /** Removed from kafka.yaml without having been declared absent. */
   UNDECLARED,
@@ -35,7 +35,7 @@ public enum DifferenceKind {
       boolean wasAbsent = former.filter(StateLine::isAbsent).isPresent();
       if (!line.isAbsent()) {
         kinds.put(line.name(), former.isEmpty() || wasAbsent ? ADDED : CHANGED);
-      } else if (!wasAbsent) {
+      } else if (!wasAbsent || !former.get().id().equals(line.id())) {
         kinds.put(line.name(), DELETED);
       }
     }

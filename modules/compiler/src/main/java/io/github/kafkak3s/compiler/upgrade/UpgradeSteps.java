@@ -45,7 +45,11 @@ public record UpgradeSteps(Cluster cluster) {
           "if you later revert this change with kubectl apply, run kubectl -n %1$s delete job -l kafka-k3s/cluster=%2$s before the revert, and kubectl -n %1$s delete deployment %2$s-provision after it"
               .formatted(cluster.namespace(), cluster.name()));
     }
-    if (gains(Feature.MANUAL_LOCKOUTS, version) && cluster.managesUsers()) {
+    if (gains(Feature.GUARDED_DELETIONS, version) && !cluster.topics().isEmpty()) {
+      steps.add(
+          "deploy this change before a later commit deletes a topic or lowers a retention. If both are deployed together, the new provisioner holds those changes, and status prints how to apply them");
+    }
+    if (gains(Feature.DECLARED_RESTRICTIONS, version) && cluster.managesUsers()) {
       steps.add(
           "deploy this change before you remove a DENY rule or raise a quota. The new provisioner would take the former setting for a manual lockout, and keep it until you run the command that status prints");
     }

@@ -36,7 +36,7 @@ public enum BundledProgram {
   BACKUP(
       "backup",
       Part.BACKUP,
-      ProgramVersion.MEMORY,
+      ProgramVersion.DECLARED_RESTRICTIONS,
       "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
       "restic, and rebuilds deleted topics from them."),
 

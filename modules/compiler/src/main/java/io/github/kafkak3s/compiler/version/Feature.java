@@ -107,6 +107,14 @@ public enum Feature {
   ACCESS_ALERT(provisioner(ProgramVersion.MEMORY)),
   REVOCATIONS_WHILE_PAUSED(provisioner(ProgramVersion.MEMORY)),
   NAME_SECTIONS(provisioner(ProgramVersion.MEMORY)),
+  DECLARED_RESTRICTIONS(provisioner(ProgramVersion.DECLARED_RESTRICTIONS)
+      .protects(Concern.ACCESS)
+      .effect("lifts only the restrictions that Git declared")
+      .fixes("An edit of a user or a new password can end a manual lockout.")),
+  PERMANENT_RECEIPTS(provisioner(ProgramVersion.DECLARED_RESTRICTIONS)
+      .protects(Concern.RECORDS)
+      .effect("repeats no deletion after a revert")
+      .fixes("A revert can repeat an earlier deletion of records.")),
 
   SIMULTANEOUS_BACKUPS(
       backup(ProgramVersion.ONE_PASS).effect("backs up all brokers at the same time")),

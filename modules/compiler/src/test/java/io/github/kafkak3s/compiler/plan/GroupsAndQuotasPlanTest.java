@@ -1,11 +1,12 @@
 package io.github.kafkak3s.compiler.plan;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class GroupsAndQuotasPlanTest {
   private static final String CLUSTER = """
@@ -30,9 +31,11 @@ class GroupsAndQuotasPlanTest {
       users: {a: {writes: [x]}} | users: {a: {writes: [y]}}, provisioner: {paused: true} | user a: waits while
       """)
   void listsChange(String before, String after, String expected) throws IOException {
-    String plan = new PlannedProject(CLUSTER.formatted(before)).commit(CLUSTER.formatted(after)).changes().stream()
-        .flatMap(change -> change.details().stream().map(detail -> change.title() + ": " + detail.description()))
-        .collect(Collectors.joining("\n"));
+    String plan = new PlannedProject(CLUSTER.formatted(before))
+        .commit(CLUSTER.formatted(after)).changes().stream()
+            .flatMap(change -> change.details().stream()
+                .map(detail -> change.title() + ": " + detail.description()))
+            .collect(Collectors.joining("\n"));
 
     assertTrue(plan.contains(expected), plan);
   }
@@ -53,7 +56,8 @@ class GroupsAndQuotasPlanTest {
   void rejectsInvalidSettings(String spec, String expected) {
     String text = CLUSTER.formatted("") + "environments: {prod: {spec: {%s}}}".formatted(spec);
 
-    String findings = assertThrows(AssertionError.class, () -> new PlannedProject(text)).getMessage();
+    String findings =
+        assertThrows(AssertionError.class, () -> new PlannedProject(text)).getMessage();
 
     assertTrue(findings.contains(expected), findings);
   }

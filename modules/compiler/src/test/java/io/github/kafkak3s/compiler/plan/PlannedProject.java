@@ -63,7 +63,7 @@ public final class PlannedProject {
             committed,
             CompileOptions.GENERATE.accepting(accepted),
             findings)
-        .orElseThrow(() -> new AssertionError(findings.sorted()))
+        .orElseThrow(() -> new AssertionError(findings.sorted().stream().map(each -> each + ", help: " + each.help()).toList()))
         .bundles()
         .get(0);
   }

@@ -33,8 +33,11 @@ public final class RandomKafkaYaml {
       List.of("stopped: true"),
       List.of("validatingAdmissionPolicy: true"),
       List.of("metrics: {}"),
-List.of("defaultQuotas: {producer_byte_rate: 1Mi}", "defaultQuotas: {request_percentage: 50}"),
-List.of("groups: {team: {config: {share.auto.offset.reset: earliest}}}", "groups: {team: {config: {}}}"),
+      List.of(
+          "defaultQuotas: {producer_byte_rate: 1Mi}", "defaultQuotas: {request_percentage: 50}"),
+      List.of(
+          "groups: {team: {config: {share.auto.offset.reset: earliest}}}",
+          "groups: {team: {config: {}}}"),
       List.of("rebalance: {throttle: 10Mi}"),
       List.of("provisioner: {undeclaredUsers: revoke}", "provisioner: {paused: true}"),
       List.of(

@@ -75,6 +75,16 @@ class RetentionPlanTest {
   }
 
   @Test
+  void listsDeletionThatIntermediateCommitsHaveRenewed() {
+    String absent = "topics: {ledger: {state: absent}}";
+    GeneratedCommit base = first(ledger("")).nextAfter("first", absent);
+
+    assertEquals(base, base.nextAfter("second", absent));
+    assertTrue(
+        deletions(base, base.next(ledger("")).nextAfter("third", absent)).contains("deleted"));
+  }
+
+  @Test
   void listsAbandonedBackups() {
     String backup = "backup: {repository: 'pvc:backups/kafka'%s}";
     GeneratedCommit base = first(backup.formatted(""));
@@ -90,7 +100,7 @@ class RetentionPlanTest {
     String request = "replaces ledger time=2592000000 id=594039e04773";
     GeneratedCommit released = edit(
         first(topics.formatted("")),
-        text -> text.replace("# begin ledger", request).replaceAll(" +# (begin|end) .*\n", ""));
+        text -> text.replaceAll(" id=\\w+", "").replace("# begin ledger", request).replaceAll(" +# (begin|end) .*\n", ""));
     GeneratedCommit next = released.next(topics.formatted(", other: {}"));
     assertTrue(next.stateLines().containsAll(List.of(request, "topic gone absent guarded")));
     assertEquals("", deletions(released, next));

@@ -44,6 +44,19 @@ public record GeneratedCommit(Bundle bundle) {
         asCommitted(), CompileOptions.NONE.confirming(confirmations), String.join("\n  ", spec));
   }
 
+  /** Like {@link #next}, with the given id for this commit. */
+  public GeneratedCommit nextAfter(String id, String spec) {
+    return generate(
+        asCommitted().withParents(() -> List.of(new ParentCommit(id, asCommitted()))), spec);
+  }
+
+  /** Like {@link #next}, while a {@code git revert} is in progress. */
+  public GeneratedCommit revertTo(String spec) {
+    return generate(
+        asCommitted().withParents(() -> List.of(new ParentCommit("head", asCommitted(), true))),
+        spec);
+  }
+
   /** Generates on top of these uncommitted files, with the given parent commits. */
   public GeneratedCommit edit(List<GeneratedCommit> parents, String... spec) {
     List<ParentCommit> commits = IntStream.range(0, parents.size())

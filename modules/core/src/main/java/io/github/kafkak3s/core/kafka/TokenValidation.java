@@ -1,6 +1,5 @@
 package io.github.kafkak3s.core.kafka;
 
-
 /** The setting that makes Kafka in a generated pod reject tokens with the name of a super user. */
 public final class TokenValidation {
   /** The property that selects the validator, without the prefix of its listener. */

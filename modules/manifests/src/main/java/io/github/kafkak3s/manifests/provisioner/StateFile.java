@@ -121,7 +121,10 @@ public final class StateFile {
     });
   }
 
-  /** Returns whether the provisioner exempts a principal, without {@code User:}, from default quotas. */
+  /**
+   * Returns whether the provisioner exempts a principal, without {@code User:}, from default
+   * quotas.
+   */
   public boolean isUnthrottled(String name) {
     return has(Kind.UNTHROTTLED, URLEncoder.encode(name, UTF_8));
   }

@@ -99,6 +99,9 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
    */
   public static final String GUARDED = "guarded";
 
+  /** The id of a deletion that a revert has brought back. The provisioner does not carry it out. */
+  public static final String REVERTED_ID = "reverted";
+
   private static final int MAX_DIGITS = 9;
 
   /** Parses a line. Returns empty for a blank line, a comment, or a line of an unknown kind. */
@@ -133,6 +136,11 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
   /** Returns whether the line has the token {@link #GUARDED} after its name. */
   public boolean isGuarded() {
     return arguments.lastIndexOf(GUARDED) > 0;
+  }
+
+  /** Returns the id of a request or a deletion. */
+  public Optional<String> id() {
+    return Optional.ofNullable(settings().get("id"));
   }
 
   /** Returns a new sorted map of the {@code name=value} arguments. */

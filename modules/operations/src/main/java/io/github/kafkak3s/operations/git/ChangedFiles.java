@@ -113,6 +113,20 @@ public record ChangedFiles(Map<String, Optional<String>> oldContents, Optional<S
     }
   }
 
+  /** Returns whether a {@code git revert} has been started, and not yet committed. */
+  public static boolean isReverting(Path directory) {
+    try {
+      return GitCheckout.isWorkingTree(directory)
+          && !new Git(directory)
+              .run("rev-parse", "--revs-only", "REVERT_HEAD")
+              .text()
+              .orElse("")
+              .isBlank();
+    } catch (IOException gitIsNotInstalled) {
+      return false;
+    }
+  }
+
   private static ChangedFiles sinceCommit(Git git, String commit) throws IOException {
     Git.Result difference = runDiff(git, commit);
     // The diff omits the files that have not been added to Git yet.

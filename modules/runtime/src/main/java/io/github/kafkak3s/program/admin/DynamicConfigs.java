@@ -65,7 +65,7 @@ public final class DynamicConfigs {
       int end = Math.min(all.size(), start + RESOURCES_PER_REQUEST);
       admin.describeConfigs(all.subList(start, end)).all().get().forEach((resource, config) -> {
         // The constants for groups are missing from the oldest supported client.
-ConfigSource level = ConfigSource.valueOf("DYNAMIC_" + resource.type() + "_CONFIG");
+        ConfigSource level = ConfigSource.valueOf("DYNAMIC_" + resource.type() + "_CONFIG");
         overrides.put(resource, overridesAtLevel(config, level));
       });
     }

@@ -126,7 +126,8 @@ public final class ReplicaPlacement {
               .filter(partition -> partitions.contains(partition.id()))
               .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
               .collect(Collectors.toSet())),
-          layout.runningBrokerIds(), anyTopic -> false);
+          layout.runningBrokerIds(),
+          anyTopic -> false);
     }
     return throttles;
   }

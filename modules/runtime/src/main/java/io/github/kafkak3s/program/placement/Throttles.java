@@ -1,6 +1,5 @@
 package io.github.kafkak3s.program.placement;
 
-import java.util.function.Predicate;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.state.DesiredState;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -76,7 +76,9 @@ public final class Throttles {
       List<String> replicas =
           List.of(overrides.getOrDefault(FOLLOWER_REPLICAS_CONFIG, "").split(",", -1));
       if (isMoversList(replicas, runningBrokers)
-          && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides) || hasSavedCap.test(topic.name()))
+          && (!overrides.containsKey(LEADER_REPLICAS)
+              || MinIsrCaps.isCapped(overrides)
+              || hasSavedCap.test(topic.name()))
           && !declaredTopics.contains(topic.name())) {
         replicasByTopic.put(topic.name(), new TreeSet<>(replicas));
       }

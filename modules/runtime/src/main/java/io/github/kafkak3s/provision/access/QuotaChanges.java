@@ -1,19 +1,20 @@
 package io.github.kafkak3s.provision.access;
 
-import io.github.kafkak3s.program.state.DesiredState;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.URLDecoder;
-import java.util.Collections;
-import java.util.Objects;
+
+import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
 import java.math.BigDecimal;
+import java.net.URLDecoder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,12 +36,13 @@ final class QuotaChanges {
   private final ChangeSet changes;
   private final DeclaredUsers users;
   private final UserMemory memory;
-private final Map<String, Double> defaults;
-private final Set<String> programs = new TreeSet<>();
+  private final Map<String, Double> defaults;
+  private final Set<String> programs = new TreeSet<>();
   private final Map<String, Map<String, Double>> declared = new TreeMap<>();
   private final Map<String, Map<String, Double>> quotas = new TreeMap<>();
 
-  QuotaChanges(Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users, UserMemory memory)
+  QuotaChanges(
+      Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users, UserMemory memory)
       throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.changes = changes;
@@ -56,7 +58,9 @@ private final Set<String> programs = new TreeSet<>();
     programs.forEach(name -> declared.put(name, new TreeMap<>(unlimited)));
     declared.put(DEFAULT_USER, defaults);
     for (Item user : users.present()) {
-      declared.computeIfAbsent(users.kafkaNameOf(user), name -> new TreeMap<>()).putAll(parse(user.options()));
+      declared
+          .computeIfAbsent(users.kafkaNameOf(user), name -> new TreeMap<>())
+          .putAll(parse(user.options()));
     }
     ClientQuotaFilter userFilter = ClientQuotaFilter.containsOnly(
         List.of(ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER)));
@@ -79,7 +83,8 @@ private final Set<String> programs = new TreeSet<>();
     Set<String> exempt = new TreeSet<>(programs);
     // The state no longer names the programs once the last default quota is removed.
     quotas.keySet().stream()
-        .filter(name -> !users.isRevoked(name) && quotas.get(name).values().stream().allMatch(value -> value == Integer.MAX_VALUE))
+        .filter(name -> !users.isRevoked(name)
+            && quotas.get(name).values().stream().allMatch(value -> value == Integer.MAX_VALUE))
         .forEach(exempt::add);
     exempt.removeIf(name -> users.isPresent(name) || name.equals(DEFAULT_USER));
     exempt.stream().filter(programs::contains).forEach(this::tighten);
@@ -119,7 +124,7 @@ private final Set<String> programs = new TreeSet<>();
   void tighten(String name) {
     Set<String> selected = new TreeSet<>(declaredFor(name).keySet());
     selected.addAll(defaults.keySet());
-selected.removeAll(tighterQuotas(name).keySet());
+    selected.removeAll(tighterQuotas(name).keySet());
     change(Stage.SET, name, selected);
   }
 
@@ -160,7 +165,7 @@ selected.removeAll(tighterQuotas(name).keySet());
   private Map<String, Double> tighterQuotas(String name) {
     Map<String, Double> tighter = new TreeMap<>(quotas.getOrDefault(name, Map.of()));
     Map<String, Double> limits = new TreeMap<>(defaults);
-limits.putAll(declaredFor(name));
+    limits.putAll(declaredFor(name));
     tighter
         .entrySet()
         .removeIf(live ->
@@ -176,9 +181,9 @@ limits.putAll(declaredFor(name));
       String previous = actual.containsKey(quota) ? " (was " + format(actual.get(quota)) + ")" : "";
       Double value = declaredFor(name).get(quota);
       if (Objects.equals(value, actual.get(quota))) {
-continue;
-}
-if (value == null) {
+        continue;
+      }
+      if (value == null) {
         operations.add(new ClientQuotaAlteration.Op(quota, null));
         differences.add(quota + " removed" + previous);
       } else {
@@ -188,7 +193,8 @@ if (value == null) {
     }
     if (!operations.isEmpty()) {
       Subject user = users.subjectOf(name);
-      ClientQuotaEntity entity = new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.USER, name.equals(DEFAULT_USER) ? null : name));
+      ClientQuotaEntity entity = new ClientQuotaEntity(Collections.singletonMap(
+          ClientQuotaEntity.USER, name.equals(DEFAULT_USER) ? null : name));
       changes.add(
           user,
           stage,

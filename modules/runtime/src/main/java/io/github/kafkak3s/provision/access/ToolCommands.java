@@ -50,8 +50,10 @@ final class ToolCommands {
   }
 
   static String resetQuota(String user, String quota, Optional<String> declaredValue) {
-    String entity = user.equals(QuotaChanges.DEFAULT_USER) ? "--entity-default" : "--entity-name " + quote(user);
-return "kafka-configs --alter --entity-type users " + entity
+    String entity = user.equals(QuotaChanges.DEFAULT_USER)
+        ? "--entity-default"
+        : "--entity-name " + quote(user);
+    return "kafka-configs --alter --entity-type users " + entity
         + declaredValue
             .map(value -> " --add-config " + quota + "=" + value)
             .orElse(" --delete-config " + quota);

@@ -74,9 +74,9 @@ public final class UserChanges {
       // A revoked user has no access left that its deny rules or quotas could restrict.
       acls.liftDenyRules(users::isRevoked);
       quotas.usersWithQuotas().stream().filter(users::isRevoked).forEach(name -> {
-quotas.tighten(name);
-quotas.relax(name);
-});
+        quotas.tighten(name);
+        quotas.relax(name);
+      });
     }
   }
 
@@ -111,7 +111,7 @@ quotas.relax(name);
         .map(users::kafkaNameOf)
         .collect(Collectors.toCollection(LinkedHashSet::new));
     names.forEach(quotas::tighten);
-quotas.compareDefaults();
+    quotas.compareDefaults();
     acls.addGrants(names);
     changes.apply(log);
     if (passwords.isPresent()) {

@@ -9,7 +9,7 @@ public final class Subject {
   public static final Subject TOPICS = new Subject("cluster", "topics");
   public static final Subject USERS = new Subject("cluster", "users");
   public static final Subject GROUPS = new Subject("cluster", "groups");
-public static final Subject FEATURES = new Subject("cluster", "features");
+  public static final Subject FEATURES = new Subject("cluster", "features");
   public static final Subject QUORUM = new Subject("cluster", "quorum");
   public static final Subject REPLICAS = new Subject("cluster", "replicas");
   public static final Subject RESTORE = new Subject("cluster", "restore");

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.provision.topics;
 
 import io.github.kafkak3s.program.admin.DynamicConfigs;
-import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.program.state.DesiredState;
+import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,15 +14,19 @@ import org.apache.kafka.common.config.ConfigResource;
 public final class GroupConfigs {
   private GroupConfigs() {}
 
-  public static void compare(Admin admin, DesiredState state, ChangeSet changes) throws ExecutionException, InterruptedException {
+  public static void compare(Admin admin, DesiredState state, ChangeSet changes)
+      throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> declared = new LinkedHashMap<>();
     for (Item group : state.itemsOfKind("group")) {
       // The type exists since Kafka 4.0, and the build rejects groups for earlier releases.
-      declared.put(new ConfigResource(ConfigResource.Type.valueOf("GROUP"), group.name()), group.options());
+      declared.put(
+          new ConfigResource(ConfigResource.Type.valueOf("GROUP"), group.name()), group.options());
     }
-    Map<ConfigResource, Map<String, String>> live = new DynamicConfigs(admin).fetchOverrides(declared.keySet());
+    Map<ConfigResource, Map<String, String>> live =
+        new DynamicConfigs(admin).fetchOverrides(declared.keySet());
     for (ConfigResource group : declared.keySet()) {
-      new ConfigChanges(admin, changes).compare(group, "group " + group.name(), declared.get(group), live.get(group));
+      new ConfigChanges(admin, changes)
+          .compare(group, "group " + group.name(), declared.get(group), live.get(group));
     }
   }
 }

@@ -62,7 +62,8 @@ class TokenAllReleasesTest {
       assertRefused("TopicAuthorization", cluster, stranger, "produce", topic, "1");
       Path other = cluster.clientConfigWithToken(user, issuer.createToken("shop", "other", 60));
       assertRefused("SaslAuthentication", cluster, other, "reach", topic);
-      Path broker = cluster.clientConfigWithToken(user, issuer.createToken("CN=orders", "kafka", 60));
+      Path broker =
+          cluster.clientConfigWithToken(user, issuer.createToken("CN=orders", "kafka", 60));
       assertRefused("SaslAuthentication", cluster, broker, "produce", topic, "1");
       Path expired = cluster.clientConfigWithToken(user, issuer.createToken("shop", "kafka", -60));
       assertRefused("SaslAuthentication", cluster, expired, "reach", topic);

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.options;
 
-import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -65,7 +65,8 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
         .filter(each -> node.saslMechanisms(each).orElse(List.of()).contains("OAUTHBEARER"))
         .flatMap(each -> node.declaredConfig().value(each.prefixedPropertyName(option)).stream())
         .anyMatch(value ->
-            value.strip().matches("org\\.apache\\.kafka\\.common\\.security\\..*\\." + name) || value.strip().equals(TokenValidation.HANDLER_CLASS));
+            value.strip().matches("org\\.apache\\.kafka\\.common\\.security\\..*\\." + name)
+                || value.strip().equals(TokenValidation.HANDLER_CLASS));
   }
 
   private boolean reportIfUrlNotAllowed(NodeProperty option) {

@@ -88,7 +88,8 @@ public record Provisioning(StatusContext context, DeclaredState declared, boolea
 
   public List<String> undeclaredPrincipals() {
     Map<String, Access> live = context.kafka().users().orElse(Map.of());
-return live.keySet().stream().filter(principal -> !declared.users().isOnlyUnthrottled(principal, live.get(principal)))
+    return live.keySet().stream()
+        .filter(principal -> !declared.users().isOnlyUnthrottled(principal, live.get(principal)))
         .filter(declared.users()::isUndeclared)
         .toList();
   }

@@ -102,7 +102,7 @@ public final class UserProblems {
         .filter(acl -> !acl.isDenied())
         .forEach(acl -> revoked.add(user, "has the ACL: " + acl.describe()));
     // A manual quota outlasts the revocation.
-if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
+    if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
       compareQuotas(user, Access.NONE, actual);
     }
   }
@@ -117,7 +117,7 @@ if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
       String difference = "has the undeclared ACL: " + acl.describe();
       if (acl.isDenied()) {
         denials.add(difference);
-} else if (!isNarrowedDuringPause(acl, wanted, actual)) {
+      } else if (!isNarrowedDuringPause(acl, wanted, actual)) {
         excess.add(user, difference);
       }
     }
@@ -138,7 +138,8 @@ if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
   }
 
   private boolean isNarrowedDuringPause(Access.Acl acl, Access wanted, Access actual) {
-    return provisioning.declared().isPaused() && wanted.aclsNotIn(actual).stream().anyMatch(wider -> wider.covers(acl));
+    return provisioning.declared().isPaused()
+        && wanted.aclsNotIn(actual).stream().anyMatch(wider -> wider.covers(acl));
   }
 
   private void compareQuotas(String user, Access wanted, Access actual) {
@@ -146,9 +147,7 @@ if (!actual.grantsAnything() && !provisioning.keepsRestrictions()) {
       boolean isTighter = actual.quotas().entrySet().stream()
           .anyMatch(quota ->
               quota.getValue() < wanted.quotas().getOrDefault(quota.getKey(), Double.MAX_VALUE));
-      boolean isKept = isTighter
-          && provisioning.keepsRestrictions()
-          ;
+      boolean isKept = isTighter && provisioning.keepsRestrictions();
       (isKept ? restricted : quotas)
           .add(
               user,
