@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.compiler.spec.OAuthSpec;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import java.util.LinkedHashMap;
@@ -29,7 +30,8 @@ public record OAuth(
     Optional<String> scope,
     Optional<String> caCertificatePem) {
   private static final String OAUTH_PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
-  private static final String MECHANISM = "OAUTHBEARER";
+  static final String KAFKA_VALIDATOR = OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler";
+private static final String MECHANISM = "OAUTHBEARER";
 
   /** Kafka 4.0 and later only connect to OAuth URLs listed in this system property. */
   private static final String ALLOWED_URLS_OPTION =
@@ -155,8 +157,7 @@ public record OAuth(
         buildJaasConfig(
             caCertificatePem.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
-        own + "sasl.server.callback.handler.class",
-        OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler");
+        prefix + TokenValidation.HANDLER_PROPERTY, KAFKA_VALIDATOR);
     // Require reauthentication, because otherwise a connection would stay open after its token has
     // expired.
     options.put(own + "connections.max.reauth.ms", "3600000");

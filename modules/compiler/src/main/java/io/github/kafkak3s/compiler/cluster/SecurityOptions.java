@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.ListenerOption;
@@ -62,6 +64,23 @@ public final class SecurityOptions {
     for (Listener listener : listenersWithOwnCertificate) {
       options.put(
           ListenerOption.prefix(listener.name()) + "ssl.keystore.location", tlsPath(listener));
+    }
+    return options;
+  }
+
+  /**
+   * Returns the properties that replace Kafka's token validator, unless the user has chosen another.
+   * They are passed on the command line, because pods with older defaults lack the class.
+   */
+  public static Map<String, String> tokenValidatorProperties(Cluster cluster, Pool pool) {
+    Map<String, String> options = new LinkedHashMap<>();
+    if (cluster.has(Feature.RESERVED_TOKEN_NAMES)) {
+      for (Listener listener : cluster.listeners()) {
+        String name = ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY;
+        if (pool.nodes().stream().anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
+          options.put(name, TokenValidation.HANDLER_CLASS);
+        }
+      }
     }
     return options;
   }

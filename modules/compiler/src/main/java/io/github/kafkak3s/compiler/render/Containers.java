@@ -110,6 +110,7 @@ public final class Containers {
       SecurityOptions.certificateReloadProperties(
               Volumes.listenersWithCustomCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
+      SecurityOptions.tokenValidatorProperties(cluster, pool).forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
     }
     return arguments;
   }
