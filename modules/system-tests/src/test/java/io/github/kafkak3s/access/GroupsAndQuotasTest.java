@@ -82,7 +82,9 @@ class GroupsAndQuotasTest {
         ManualChanges desk = new ManualChanges(admin, "desk");
         broker.provision(Set.of(0));
         desk.awaitBroker();
-        assertEquals("Topics and users match the declared state.", broker.provision(Set.of(0)).strip());
+        assertEquals(
+            "Topics and users match the declared state.",
+            broker.provision(Set.of(0)).strip());
 
         List<String> jobs = List.of("1", "2", "3", "4", "5");
         produce(credentialsOf("desk"), jobs);

@@ -1,12 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import java.util.Base64;
-import io.github.kafkak3s.core.yaml.YamlMap;
-import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.yaml.YamlLimits;
-import io.github.kafkak3s.core.yaml.YamlReader;
-import io.github.kafkak3s.core.yaml.YamlNode;
-import io.github.kafkak3s.CaseFiles;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,9 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.access.ManualChanges;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
@@ -24,6 +23,7 @@ import io.github.kafkak3s.sequences.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -41,8 +41,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Lockouts, reverts and pauses on a shared broker. Each commit gets a new pod. The first release with a memory
- * deploys the earlier commits, unless the system property {@code kafka-k3s.incidents.current} is true.
+ * Lockouts, reverts and pauses on a shared broker. Each commit gets a new pod. The first release
+ * with a memory deploys the earlier commits, unless the system property
+ * {@code kafka-k3s.incidents.current} is true.
  */
 final class IncidentCases {
   private static final String NOT_AUTHORIZED = "TopicAuthorizationException";
@@ -197,23 +198,34 @@ final class IncidentCases {
     pod.run().awaitLine("create topic takeover");
   }
 
-private void deployEarlier(String... lines) throws Exception {
+  private void deployEarlier(String... lines) throws Exception {
     replacePod(lines);
-    pod.start(Boolean.getBoolean("kafka-k3s.incidents.current") ? Provision.class : loadReleasedProvisioner());
+    pod.start(
+        Boolean.getBoolean("kafka-k3s.incidents.current")
+            ? Provision.class
+            : loadReleasedProvisioner());
   }
 
   private Class<?> loadReleasedProvisioner() throws Exception {
     Path jars = Files.createTempDirectory(base, "released-");
-    Path fixture = CaseFiles.repositoryRoot().resolve("modules/compiler/src/test/resources/released/memory");
+    Path fixture =
+        CaseFiles.repositoryRoot().resolve("modules/compiler/src/test/resources/released/memory");
     try (Stream<Path> files = Files.walk(fixture)) {
-      for (Path file : files.filter(each -> each.getFileName().toString().contains("provision-program")).toList()) {
-        YamlNode map = YamlReader.readSingleDocument("", Files.readString(file), YamlLimits.MANIFESTS, new Findings()).orElseThrow();
+      for (Path file : files
+          .filter(each -> each.getFileName().toString().contains("provision-program"))
+          .toList()) {
+        YamlNode map = YamlReader.readSingleDocument(
+                "", Files.readString(file), YamlLimits.MANIFESTS, new Findings())
+            .orElseThrow();
         for (YamlMap.Entry jar : map.entriesAt("binaryData")) {
-          Files.write(jars.resolve(jar.name()), Base64.getMimeDecoder().decode(map.textAt("binaryData", jar.name())));
+          Files.write(
+              jars.resolve(jar.name()),
+              Base64.getMimeDecoder().decode(map.textAt("binaryData", jar.name())));
         }
       }
     }
-    return Program.loaderOf(List.of(jars.resolve("provision.jar"))).loadClass(Provision.class.getName());
+    return Program.loaderOf(List.of(jars.resolve("provision.jar")))
+        .loadClass(Provision.class.getName());
   }
 
   private void deploy(String... lines) throws Exception {

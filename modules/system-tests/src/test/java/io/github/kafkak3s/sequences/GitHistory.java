@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.ParentCommit;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -35,7 +36,9 @@ final class GitHistory {
   /** Generates and commits, unless the returned findings have errors. */
   Findings commit(Declaration declaration) throws IOException {
     Path file = Files.writeString(project.resolve("kafka.yaml"), declaration.toYaml());
-    CommittedBundles committed = CommittedBundles.of(project.resolve("deploy"), "deploy");
+    CommittedBundles onDisk = CommittedBundles.of(project.resolve("deploy"), "deploy");
+    ParentCommit parent = new ParentCommit("commit" + commits.size(), onDisk);
+    CommittedBundles committed = onDisk.withParents(() -> List.of(parent));
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(
         new SourceFiles(project, file), committed, CompileOptions.GENERATE, findings);

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.compiler.spec.OAuthSpec;
 import io.github.kafkak3s.core.kafka.ListenerOption;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record OAuth(
     Optional<String> caCertificatePem) {
   private static final String OAUTH_PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
   static final String KAFKA_VALIDATOR = OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler";
-private static final String MECHANISM = "OAUTHBEARER";
+  private static final String MECHANISM = "OAUTHBEARER";
 
   /** Kafka 4.0 and later only connect to OAuth URLs listed in this system property. */
   private static final String ALLOWED_URLS_OPTION =
@@ -156,8 +156,7 @@ private static final String MECHANISM = "OAUTHBEARER";
         own + "sasl.jaas.config",
         buildJaasConfig(
             caCertificatePem.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
-    options.put(
-        prefix + TokenValidation.HANDLER_PROPERTY, KAFKA_VALIDATOR);
+    options.put(prefix + TokenValidation.HANDLER_PROPERTY, KAFKA_VALIDATOR);
     // Require reauthentication, because otherwise a connection would stay open after its token has
     // expired.
     options.put(own + "connections.max.reauth.ms", "3600000");

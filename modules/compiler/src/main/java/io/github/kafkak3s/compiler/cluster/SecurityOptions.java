@@ -1,11 +1,11 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.compiler.spec.Authentication;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,15 +69,16 @@ public final class SecurityOptions {
   }
 
   /**
-   * Returns the properties that replace Kafka's token validator, unless the user has chosen another.
-   * They are passed on the command line, because pods with older defaults lack the class.
+   * Returns the properties that replace Kafka's token validator, unless the user has chosen
+   * another. They are passed on the command line, because pods with older defaults lack the class.
    */
   public static Map<String, String> tokenValidatorProperties(Cluster cluster, Pool pool) {
     Map<String, String> options = new LinkedHashMap<>();
     if (cluster.has(Feature.RESERVED_TOKEN_NAMES)) {
       for (Listener listener : cluster.listeners()) {
         String name = ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY;
-        if (pool.nodes().stream().anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
+        if (pool.nodes().stream()
+            .anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
           options.put(name, TokenValidation.HANDLER_CLASS);
         }
       }

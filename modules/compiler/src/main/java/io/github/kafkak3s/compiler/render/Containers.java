@@ -110,7 +110,8 @@ public final class Containers {
       SecurityOptions.certificateReloadProperties(
               Volumes.listenersWithCustomCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
-      SecurityOptions.tokenValidatorProperties(cluster, pool).forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
+      SecurityOptions.tokenValidatorProperties(cluster, pool)
+          .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
     }
     return arguments;
   }

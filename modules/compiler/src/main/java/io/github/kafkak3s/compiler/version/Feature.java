@@ -79,7 +79,9 @@ public enum Feature {
               "Brokers limit client connections and forget idle producers sooner (docs/faulty-clients.md).")
           .fixes(
               "One application that leaks connections or producers can fill the heaps of all brokers.")),
-  RESERVED_TOKEN_NAMES(pods(Level.OVERLOAD_PROTECTION).effect("Brokers reject OAuth tokens that have their own name.").fixes("With OAuth, a token for the user CN=<cluster> has full access.")),
+  RESERVED_TOKEN_NAMES(pods(Level.OVERLOAD_PROTECTION)
+      .effect("Brokers reject OAuth tokens that have their own name.")
+      .fixes("With OAuth, a token for the user CN=<cluster> has full access.")),
   JVM_RECOVERY(pods(Level.OVERLOAD_PROTECTION)
       .effect("Kafka restarts if its JVM is out of memory or frozen.")
       .fixes("A broker that is out of memory or frozen is not restarted.")),

@@ -26,7 +26,9 @@ public enum ProgramVersion implements Version {
   /** The provisioner keeps a memory in Kafka, and large programs are split into several jars. */
   MEMORY,
 
-  /** The provisioner lifts only the restrictions that Git declared, and the agent watches the heap. */
+  /**
+   * The provisioner lifts only the restrictions that Git declared, and the agent watches the heap.
+   */
   DECLARED_RESTRICTIONS;
 
   public static ProgramVersion ofNumber(String number) {

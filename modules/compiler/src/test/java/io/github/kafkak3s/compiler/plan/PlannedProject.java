@@ -6,6 +6,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.ParentCommit;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -23,6 +24,7 @@ public final class PlannedProject {
   private final Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
   private final Path output = project.resolve("deploy");
   private Bundle bundle;
+  private int commits;
 
   public PlannedProject(String kafkaYaml) throws IOException {
     Files.createDirectories(project);
@@ -34,7 +36,9 @@ public final class PlannedProject {
    */
   public Plan commit(String kafkaYaml) throws IOException {
     Files.writeString(project.resolve("kafka.yaml"), kafkaYaml);
-    CommittedBundles committed = CommittedBundles.of(output, "deploy");
+    CommittedBundles onDisk = CommittedBundles.of(output, "deploy");
+    ParentCommit head = new ParentCommit("commit" + commits++, onDisk);
+    CommittedBundles committed = onDisk.withParents(() -> List.of(head));
     bundle = compile(committed, Map.of());
     Planner planner = new Planner();
     Map<String, String> accepted = Transitions.compareBundles(
@@ -63,7 +67,9 @@ public final class PlannedProject {
             committed,
             CompileOptions.GENERATE.accepting(accepted),
             findings)
-        .orElseThrow(() -> new AssertionError(findings.sorted().stream().map(each -> each + ", help: " + each.help()).toList()))
+        .orElseThrow(() -> new AssertionError(findings.sorted().stream()
+            .map(each -> each + ", help: " + each.help())
+            .toList()))
         .bundles()
         .get(0);
   }

@@ -100,7 +100,9 @@ class RetentionPlanTest {
     String request = "replaces ledger time=2592000000 id=594039e04773";
     GeneratedCommit released = edit(
         first(topics.formatted("")),
-        text -> text.replaceAll(" id=\\w+", "").replace("# begin ledger", request).replaceAll(" +# (begin|end) .*\n", ""));
+        text -> text.replaceAll(" id=\\w+", "")
+            .replace("# begin ledger", request)
+            .replaceAll(" +# (begin|end) .*\n", ""));
     GeneratedCommit next = released.next(topics.formatted(", other: {}"));
     assertTrue(next.stateLines().containsAll(List.of(request, "topic gone absent guarded")));
     assertEquals("", deletions(released, next));

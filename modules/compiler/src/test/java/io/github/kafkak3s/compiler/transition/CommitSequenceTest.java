@@ -145,12 +145,10 @@ class CommitSequenceTest {
   @Test
   void guardsDeletionOnlyAfterFirstCommit() {
     String absent = "topics: {ledger: {state: absent}}";
-    assertTrue(first(absent).next(absent).stateLines().stream().anyMatch(line -> line.startsWith("topic ledger absent id=")));
-    assertTrue(first(ledger(""))
-        .next(absent)
-        .next(absent)
-        .stateLines()
-        .stream().anyMatch(line -> line.startsWith("topic ledger absent guarded id=")));
+    assertTrue(first(absent).next(absent).stateLines().stream()
+        .anyMatch(line -> line.startsWith("topic ledger absent id=")));
+    assertTrue(first(ledger("")).next(absent).next(absent).stateLines().stream()
+        .anyMatch(line -> line.startsWith("topic ledger absent guarded id=")));
   }
 
   @Test

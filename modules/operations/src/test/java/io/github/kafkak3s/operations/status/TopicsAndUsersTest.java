@@ -143,6 +143,27 @@ class TopicsAndUsersTest {
   }
 
   @Test
+  void exemptionFromDefaultQuotasIsNotAnUndeclaredUser() throws Exception {
+    CommittedManifests limited =
+        ScaledBundles.compileWith(DECLARATIONS + "  defaultQuotas: {producer_byte_rate: 1Mi}\n");
+    String programs =
+        user("CN=kafka", "", "producer_byte_rate: 2147483647").replace("scram-sha-512", "");
+
+    assertContains("CN=kafka", messages(declared, kafka(ORDERS, SHOP + programs)));
+    assertFalse(messages(limited, kafka(ORDERS, SHOP + programs)).contains("CN=kafka"));
+  }
+
+  @Test
+  void aclThatWasNarrowedDuringAPauseIsNotExcess() throws Exception {
+    CommittedManifests paused = ScaledBundles.compileWith(
+        DECLARATIONS.replace("[orders]", "[ord*]") + "  provisioner: {paused: true}\n");
+    String widened = user("shop", acl("allow write topic * literal *"), "");
+
+    assertFalse(messages(paused, kafka(ORDERS, SHOP)).contains("grants more"));
+    assertContains("grants more", messages(paused, kafka(ORDERS, widened)));
+  }
+
+  @Test
   void listsRecentCorrectionsOfHealthyCluster() throws Exception {
     SimulatedKubernetes cluster = cluster(declared, kafka(ORDERS, SHOP) + CORRECTIONS);
     String output = cluster.statusMessages();
