@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          a025f181d498b2d693c7fcfbbfedd76c9dfbaea5baf9943e73a2eac4a43a0732
+          586f07cf05ea3a942eb38a4ab195625af3bb4037f2827a8cdbc62608ed1c2794
           # begin billing
           da510b7167c9c6c2
           # end billing

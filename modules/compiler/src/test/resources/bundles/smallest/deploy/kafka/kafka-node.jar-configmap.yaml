@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 34f028e7f3312adb4f6995e15f78990691d29809578532fffbca7170b5e826e6
+    kafka-k3s/jar-sha256: 822e3e01f722a7d555dd030cd65991882dec9cf5d6ffaf5793ac0781c3c5c8a4
     kafka-k3s/program-version: "7"
 binaryData:
   node.jar: BASE64
