@@ -2,6 +2,8 @@ package io.github.kafkak3s.mojo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,6 +54,7 @@ class TestPropertiesTest {
   }
 
   @Test
+  @Requires(Requirement.POSIX)
   void quotesUsersDirectoryWithSpecialCharacters() {
     Path users = Path.of("/my \"best\" shop/users");
     new TestProperties(properties, "").publishConnectionProperties(Map.of(), Optional.of(users));

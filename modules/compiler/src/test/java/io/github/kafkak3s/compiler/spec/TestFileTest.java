@@ -2,8 +2,11 @@ package io.github.kafkak3s.compiler.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.DocumentationExamples;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +67,15 @@ class TestFileTest {
   void neverRemovesProductionAccess(String text) {
     KafkaFile file = extend(SECURED_YAML, text).orElseThrow();
     assertEquals(List.of("placed"), file.tree().textsAt("spec", "users", "billing", "reads"));
+  }
+
+  @Test
+  void acceptsTheExampleInTheManual() throws IOException {
+    String example = DocumentationExamples.readExampleFiles(
+            CaseFiles.repositoryRoot().resolve("docs/local-brokers.md"))
+        .get(TestFile.DEFAULT_NAME);
+    KafkaFile file = extend(SECURED_YAML, example).orElseThrow();
+    assertEquals(Set.of("billing", "feeder"), file.spec().value(KafkaSpec.USERS).keySet());
   }
 
   @Test

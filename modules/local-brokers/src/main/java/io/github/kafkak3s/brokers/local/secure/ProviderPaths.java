@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local.secure;
 
+import java.io.File;
 import java.nio.file.Path;
 
 /** Formats local paths for Kafka's config providers, whose syntax reserves colons and commas. */
@@ -11,7 +12,8 @@ public final class ProviderPaths {
    * directory.
    */
   public static String forReference(Path path) {
-    return path.toString().replaceFirst("^[A-Za-z]:", "");
+    // A JAAS config would double backslashes.
+    return path.toString().replace(File.separatorChar, '/').replaceFirst("^[A-Za-z]:", "");
   }
 
   /**
@@ -22,6 +24,7 @@ public final class ProviderPaths {
     while (allowed.toString().contains(",")) {
       allowed = allowed.getParent();
     }
-    return forReference(allowed);
+    // Kafka requires an absolute path here, so the drive stays.
+    return allowed.toString();
   }
 }

@@ -138,14 +138,14 @@ class TestCredentialsTest {
   }
 
   /** Resolves secret file references in the same way as Kafka's config provider. */
-  private static Map<String, String> resolveReferences(Map<String, String> options) {
+  private Map<String, String> resolveReferences(Map<String, String> options) {
     Map<String, String> resolved = new LinkedHashMap<>();
     options.forEach((option, value) -> {
       Matcher matcher = SECRET_REFERENCE.matcher(value);
       resolved.put(
           option,
-          matcher.replaceAll(found ->
-              Matcher.quoteReplacement(readText(Path.of(found.group(1)).resolve(found.group(2))))));
+          matcher.replaceAll(found -> Matcher.quoteReplacement(
+              readText(directory.resolve(found.group(1)).resolve(found.group(2))))));
     });
     return resolved;
   }
@@ -159,8 +159,7 @@ class TestCredentialsTest {
   }
 
   /** Loads a Kafka node's key store and trust store with Kafka's own SSL engine factory. */
-  private static DefaultSslEngineFactory loadStores(
-      ManifestModel bundle, Map<String, String> options) {
+  private DefaultSslEngineFactory loadStores(ManifestModel bundle, Map<String, String> options) {
     Map<String, Object> all = new HashMap<>();
     for (Map<String, String> each :
         List.of(effectiveConfigOf(bundle), resolveReferences(options))) {
@@ -219,8 +218,9 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> lines = new LinkedHashMap<>();
       writePodCredentials(credentials, bundle)
-          .forEach((option, value) ->
-              lines.put(option, value.replace(directory.resolve("secrets").toString(), "DIR")));
+          .forEach((option, value) -> lines.put(
+              option,
+              value.replace(ProviderPaths.forReference(directory.resolve("secrets")), "DIR")));
       Map<String, String> expected = new LinkedHashMap<>();
       expected.put("ssl.keystore.key", "${testcredentials:DIR:key.pem}");
       expected.put("ssl.keystore.certificate.chain", "${testcredentials:DIR:chain.pem}");
