@@ -14,6 +14,7 @@ import java.util.Set;
  * Decides which findings of a bundle are reported, given the relation of their objects to Kafka.
  */
 final class ScopeFilter {
+  private static final String UNLISTED_FILE_RULE = "KK9005";
   private static final Set<Impact> FATAL_IMPACTS = Set.of(
       Impact.NOT_APPLIED,
       Impact.RECORDS_LOST,
@@ -49,12 +50,12 @@ final class ScopeFilter {
       case KAFKA, PRESUMED -> true;
       case ZOOKEEPER ->
         finding.severity() != Severity.INFO && FATAL_IMPACTS.contains(finding.impact());
-      // The only finding about an unlisted object is that it is not applied.
       case CLIENT ->
-        found
-            .object()
-            .filter(bundle.set().kustomizeOutcome().unlistedObjects()::contains)
-            .isPresent();
+        finding.rule().id().equals(UNLISTED_FILE_RULE)
+            && found
+                .object()
+                .filter(bundle.set().kustomizeOutcome().unlistedObjects()::contains)
+                .isPresent();
       case NONE -> isBrokenLinkToKafka(found);
     };
   }

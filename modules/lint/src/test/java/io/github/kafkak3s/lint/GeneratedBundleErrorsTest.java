@@ -42,7 +42,7 @@ class GeneratedBundleErrorsTest {
         given.kubernetesVersion(),
         given.loadBalancer(),
         given.release(),
-        given.externalSecretNames(),
+        given.declaredSecrets(),
         true,
         given.guarantees(),
         given.minIsr());

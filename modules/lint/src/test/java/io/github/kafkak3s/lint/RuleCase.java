@@ -80,7 +80,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
         Optional.ofNullable(properties.getProperty("kubernetes")).or(defaults::kubernetesVersion),
         Optional.ofNullable(properties.getProperty("loadBalancer")).or(defaults::loadBalancer),
         defaults.release(),
-        defaults.externalSecretNames(),
+        defaults.declaredSecrets(),
         defaults.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
         parseGuarantees(text),
         Optional.empty());

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the references and syncs that bring an object of another directory into scope. */
 class ScopeTest {
@@ -245,5 +247,101 @@ class ScopeTest {
     tree.write("gate/all.yaml", INVALID_SERVICE, pod("gate", ""), pod("kafka-ui", ""));
 
     assertEquals(2, tree.run().objectsLeftOut());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, argoproj.io/v1alpha1, Rollout, KAFKA_TOPIC",
+    "true, serving.knative.dev/v1, Service, BOOTSTRAP_SERVERS",
+    "true, apps.kruise.io/v1alpha1, CloneSet, KAFKA_TOPIC",
+    "true, apps.openshift.io/v1, DeploymentConfig, KAFKA_TOPIC",
+    "false, argoproj.io/v1alpha1, Rollout, MQTT_BROKER"
+  })
+  void reportsBrokenKustomizationOfCustomClient(
+      boolean isReported, String apiVersion, String kind, String variable) throws IOException {
+    tree.write("till/kustomization.yaml", "resources: [app.yaml, ../gone]");
+    tree.write(
+        "till/app.yaml",
+        "{apiVersion: %s, kind: %s, metadata: {name: till}, spec: {template: {spec: {containers: [{name: main, image: 'app:1', env: [{name: %s, value: a}]}]}}}}"
+            .formatted(apiVersion, kind, variable));
+
+    assertEquals(isReported ? "KK9005 ERROR till/kustomization.yaml" : "", tree.findings("KK9005"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, KafkaConnector, ${secrets:shop/ledger:password}",
+    "true, KafkaConnector, user=${secrets:shop/other:user}&password=${secrets:shop/ledger:password}",
+    "true, KafkaConnect, ${secrets:ledger:password}",
+    "true, KafkaMirrorMaker2, ${k8s:shop/ledger:password}",
+    "false, KafkaConnector, ${secrets:mail/ledger:password}",
+    "false, KafkaConnector, ${configmaps:shop/ledger:password}",
+    "false, KafkaConnector, ${file:/ledger:password}"
+  })
+  void followsConfigProviderReference(boolean isReported, String kind, String value)
+      throws IOException {
+    tree.write(
+        "connect/a.yaml",
+        "{apiVersion: kafka.strimzi.io/v1, kind: %s, metadata: {name: a, namespace: shop}, spec: {config: {url: '%s'}}}"
+            .formatted(kind, value));
+    tree.write(
+        "secrets/a.yaml",
+        "{apiVersion: v1, kind: Secret, metadata: {name: ledger, namespace: shop}, stringData: {password: changeme}}");
+
+    assertEquals(isReported, !tree.findings("KK8004").isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      kustomize.toolkit.fluxcd.io/v1 | Kustomization | {} | path: ./apps, force: true, sourceRef: {name: fleet}
+      argoproj.io/v1alpha1 | Application | {} | source: {repoURL: r, path: apps/bus}, syncPolicy: {syncOptions: [Force=true]}
+      kafka.strimzi.io/v1 | Kafka | {kustomize.toolkit.fluxcd.io/force: enabled} | kafka: {}
+      kafka.strimzi.io/v1 | KafkaNodePool | {argocd.argoproj.io/sync-options: Force=true} | replicas: 1
+      """)
+  void reportsForcedSyncOfStrimzi(String apiVersion, String kind, String annotations, String spec)
+      throws IOException {
+    tree.write(
+        "gitops/a.yaml",
+        "{apiVersion: %s, kind: %s, metadata: {name: a, annotations: %s}, spec: {%s}}"
+            .formatted(apiVersion, kind, annotations, spec));
+
+    assertEquals("KK9012 WARNING gitops/a.yaml", tree.findings("KK9012"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, kafka.strimzi.io/v1, KafkaTopic, partitions",
+    "true, kafka.strimzi.io/v1, KafkaUser, authentication",
+    "true, kafka.strimzi.io/v1, KafkaNodePool, replicas",
+    "true, kafka.banzaicloud.io/v1alpha1, KafkaTopic, partitions",
+    "false, backstage.io/v1alpha1, Component, description"
+  })
+  void reportsSpecFieldUnderMetadata(
+      boolean isReported, String apiVersion, String kind, String field) throws IOException {
+    tree.write(
+        "apps/bus/a.yaml",
+        "{apiVersion: %s, kind: %s, metadata: {name: a, %s: 3}}"
+            .formatted(apiVersion, kind, field));
+
+    assertEquals(isReported ? "KK1003 ERROR apps/bus/a.yaml" : "", tree.findings("KK1003"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "env: [{name: KAFKA_TOPIC, value: a}, {name: DATABASE_PASSWORD, value: x7Qm2vLr9TzK}]",
+        "env: [{name: KAFKA_TOPIC, value: a}], envFrom: [{secretRef: {name: gone}}]",
+        "env: [{name: KAFKA_TOPIC, value: a}], envFrom: [{configMapRef: {name: gone}}]",
+        "env: [{name: KAFKA_TOPIC, value: a}], securityContext: {privileged: true}"
+      })
+  void reportsOnlyThatClientIsUnlisted(String containerFields) throws IOException {
+    tree.write("events/kustomization.yaml", "resources: [namespace.yaml]");
+    tree.write(
+        "events/namespace.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+    tree.write("events/pods.yaml", broker());
+    tree.write("events/till.yaml", pod("till", containerFields));
+
+    assertTrue(tree.findings("KK9005").contains("till.yaml"));
+    assertFalse(tree.findings("(?!KK9005).*").contains("till.yaml"));
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param loadBalancer the implementation behind LoadBalancer Services: {@code servicelb},
  *     {@code other} or {@code none}
  * @param release the Kafka release declared in kafka.yaml
- * @param externalSecretNames the Secrets that kafka.yaml declares as existing outside the bundle
+ * @param declaredSecrets the Secrets that kafka.yaml declares as existing outside the bundle
  * @param isGenerated whether the bundle was compiled from kafka.yaml
  * @param guarantees the fault-tolerance guarantees declared in kafka.yaml
  * @param minIsr the {@code min.insync.replicas} in effect on the running cluster, if it differs
@@ -27,7 +27,7 @@ public record LintContext(
     Optional<String> kubernetesVersion,
     Optional<String> loadBalancer,
     Optional<KafkaRelease> release,
-    Set<String> externalSecretNames,
+    Set<DeclaredSecret> declaredSecrets,
     boolean isGenerated,
     List<AvailabilityGuarantee> guarantees,
     Optional<Integer> minIsr) {
@@ -46,8 +46,12 @@ public record LintContext(
 
   public LintContext {
     nodes = nodes.isPresent() ? Optional.of(List.copyOf(nodes.get())) : nodes;
-    externalSecretNames = Set.copyOf(externalSecretNames);
+    declaredSecrets = Set.copyOf(declaredSecrets);
     guarantees = List.copyOf(guarantees);
+  }
+
+  public Optional<DeclaredSecret> findDeclaredSecret(String name) {
+    return declaredSecrets.stream().filter(secret -> secret.name().equals(name)).findFirst();
   }
 
   public LintContext withNodes(List<KubernetesNode> newNodes) {
@@ -56,7 +60,7 @@ public record LintContext(
         kubernetesVersion,
         loadBalancer,
         release,
-        externalSecretNames,
+        declaredSecrets,
         isGenerated,
         guarantees,
         minIsr);
@@ -72,7 +76,7 @@ public record LintContext(
         kubernetesVersion,
         loadBalancer,
         release,
-        externalSecretNames,
+        declaredSecrets,
         isGenerated,
         guarantees,
         Optional.of(runningMinIsr));

@@ -15,6 +15,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.compiler.spec.TargetSpec;
 import io.github.kafkak3s.compiler.spec.TlsSpec;
+import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
@@ -23,6 +24,7 @@ import io.github.kafkak3s.lint.Origin;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
+import io.github.kafkak3s.manifests.DeclaredSecret;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -53,14 +55,14 @@ final class LintContexts {
         target == null ? Optional.empty() : target.optionalValue(TargetSpec.KUBERNETES),
         target == null ? Optional.empty() : target.optionalValue(TargetSpec.LOAD_BALANCER),
         KafkaReleases.find(spec.value(KafkaSpec.VERSION)),
-        externalSecretNames(file),
+        declaredSecrets(file),
         true,
         declaredGuarantees(spec),
         Optional.empty());
   }
 
   /** Returns the Secrets that are created outside of Git. */
-  private static Set<String> externalSecretNames(KafkaFile file) {
+  private static Set<DeclaredSecret> declaredSecrets(KafkaFile file) {
     KafkaSpec spec = file.spec();
     Set<String> secrets = new HashSet<>();
     spec.find(KafkaSpec.TLS)
@@ -71,9 +73,6 @@ final class LintContexts {
         .flatMap(tls -> tls.secret().stream())
         .forEach(secret -> secrets.add(secret.value()));
     String cluster = file.metadata().value(Metadata.NAME);
-    spec.value(KafkaSpec.USERS)
-        .keySet()
-        .forEach(user -> secrets.add(User.secretName(cluster, user)));
     if (spec.find(KafkaSpec.METRICS).isPresent()) {
       secrets.add(User.secretName(cluster, Metrics.EXPORTER_USER));
     }
@@ -81,7 +80,17 @@ final class LintContexts {
       secrets.add(BackupSpec.passwordSecretName(cluster));
       backup.optionalValue(BackupSpec.SECRET).ifPresent(secrets::add);
     });
-    return secrets;
+    String namespace = file.metadata().effectiveNamespace();
+    Map<String, DeclaredSecret> byName = new LinkedHashMap<>();
+    secrets.forEach(
+        name -> byName.put(name, new DeclaredSecret(name, Set.of(namespace), Optional.empty())));
+    spec.value(KafkaSpec.USERS).forEach((user, fields) -> {
+      Set<String> namespaces = new HashSet<>(Set.of(namespace));
+      fields.value().optionalValue(UserSpec.NAMESPACE).ifPresent(namespaces::add);
+      String name = User.secretName(cluster, user);
+      byName.put(name, new DeclaredSecret(name, namespaces, Optional.of(user)));
+    });
+    return Set.copyOf(byName.values());
   }
 
   private static List<AvailabilityGuarantee> declaredGuarantees(KafkaSpec spec) {

@@ -94,7 +94,9 @@ public final class KafkaScope {
       return Relation.PRESUMED;
     }
     boolean buildsClient = set.isReadByKustomize(file)
-        && set.workloads().stream().anyMatch(each -> relationOf(each.object()) != Relation.NONE);
+        && set.objects().stream()
+            .anyMatch(
+                each -> relationOf(each) != Relation.NONE && Link.podsOf(each).isPresent());
     return buildsClient ? Relation.CLIENT : Relation.NONE;
   }
 

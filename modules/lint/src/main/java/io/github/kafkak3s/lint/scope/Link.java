@@ -5,11 +5,14 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.SecretSource;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +31,10 @@ record Link(K8sObject source, String kind, String namespace, String name) {
   private static final Pattern REFERENCE_FIELD =
       Pattern.compile(".*(Refs?|[sS]ecrets?)|services?|subjects|configMap|to");
 
+  /** Matches {@code ${provider:namespace/name:key}}, which Strimzi's config providers resolve. */
+  private static final Pattern CONFIG_PROVIDER_REFERENCE = Pattern.compile(
+      "\\$\\{(?<provider>[\\w.-]++):(?:(?<namespace>[a-z0-9-]++)/)?(?<name>[a-z0-9.-]++):");
+
   /** Returns the references of any object, including a custom resource with an unknown schema. */
   static List<Link> findAllIn(K8sObject object) {
     List<Link> links = new ArrayList<>();
@@ -39,7 +46,24 @@ record Link(K8sObject source, String kind, String namespace, String name) {
     } else if (!object.hasKind("CustomResourceDefinition")) {
       collect(object, "", object.node(), links);
     }
+    if (object.group().equals(StrimziCluster.API_GROUP)) {
+      object
+          .node()
+          .scalarsAt("spec")
+          .forEach(value -> collectProviderReferences(object, value.text(), links));
+    }
     return links;
+  }
+
+  private static void collectProviderReferences(K8sObject source, String text, List<Link> links) {
+    Matcher reference = CONFIG_PROVIDER_REFERENCE.matcher(text);
+    while (reference.find()) {
+      // The user chooses the provider's alias, and often declares it in another object.
+      String kind = reference.group("provider").startsWith("configmap") ? "ConfigMap" : "Secret";
+      String namespace =
+          Objects.requireNonNullElse(reference.group("namespace"), source.namespace());
+      links.add(new Link(source, kind, namespace, reference.group("name")));
+    }
   }
 
   /** Returns the pods of a workload, or of a custom resource with a pod template. */

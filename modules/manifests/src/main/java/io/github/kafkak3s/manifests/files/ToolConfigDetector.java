@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.kubernetes.ApiFields;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.KafkaMentions;
 import java.util.Set;
 
 /**
@@ -24,13 +25,18 @@ final class ToolConfigDetector {
   static boolean isToolConfig(K8sObject object) {
     String version = object.node().textAt("apiVersion");
     if (ApiFields.instance().findSchema(version, object.kind()).isPresent()
-        || object.group().equals(KAFKA_YAML_API_GROUP)) {
+        || object.group().equals(KAFKA_YAML_API_GROUP)
+        || isOfKafkaOperator(object)) {
       return false;
     }
     // The API group of a custom resource is a domain name, so it contains a dot.
     return object.group().indexOf('.') < 0 && !isKubernetesGroup(object)
         || hasNonStandardMetadata(object)
         || hasNonStandardFields(object) && (object.name().isEmpty() || !isKubernetesGroup(object));
+  }
+
+  private static boolean isOfKafkaOperator(K8sObject object) {
+    return object.group().contains(".") && KafkaMentions.foundIn(object.group());
   }
 
   private static boolean isKubernetesGroup(K8sObject object) {

@@ -9,6 +9,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.List;
 import java.util.Set;
 
@@ -26,12 +27,17 @@ public final class DangerousSyncOption implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     List<K8sObject> objects = bundle.set().objects();
-    List<K8sObject> holding =
-        objects.stream().filter(each -> KINDS_WITH_DATA.contains(each.kind())).toList();
+    List<K8sObject> holding = objects.stream()
+        .filter(each -> KINDS_WITH_DATA.contains(each.kind()) || ownsStrimziPods(each))
+        .toList();
     holding.forEach(object -> checkAnnotations(object, reporter));
     if (!holding.isEmpty()) {
       objects.forEach(object -> checkApplication(object, reporter));
     }
+  }
+
+  private static boolean ownsStrimziPods(K8sObject object) {
+    return StrimziCluster.isKafka(object) || StrimziCluster.isPool(object);
   }
 
   private static void checkAnnotations(K8sObject object, Reporter reporter) {
@@ -78,9 +84,18 @@ public final class DangerousSyncOption implements LintRule {
 
   private static Reporter.FindingBuilder report(
       SourceLocation location, String option, K8sObject object, Reporter reporter) {
-    return reporter
+    Reporter.FindingBuilder finding = reporter
         .at(object, location, "%s is enabled for %s".formatted(option, object.quotedName()))
-        .markLatent()
+        .markLatent();
+    if (!KINDS_WITH_DATA.contains(object.kind())
+        && reporter.bundle().set().objects().stream()
+            .anyMatch(DangerousSyncOption::ownsStrimziPods)) {
+      return finding
+          .consequence(
+              "if the API server rejects a change, even a typo, the GitOps sync deletes and recreates the object. A Kafka or KafkaNodePool resource loses all its pods, and with deleteClaim also its data")
+          .help("remove the force option");
+    }
+    return finding
         .consequence(
             "if the API server rejects a change, even a typo, the GitOps sync deletes and recreates the object. A StatefulSet loses all its pods, and a PVC loses its data")
         .help(

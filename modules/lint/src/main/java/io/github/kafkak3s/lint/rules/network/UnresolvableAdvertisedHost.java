@@ -107,9 +107,43 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                           : "every probe passes, but clients cannot connect after the bootstrap "
                               + "request")
               .help(helpText(bundle, node, listener));
+        } else if (!host.isEmpty()) {
+          checkClientsInOtherNamespaces(bundle, node, listener, reporter);
         }
       }
     }
+  }
+
+  /** Reports an advertised host that resolves only in the broker's own namespace. */
+  private static void checkClientsInOtherNamespaces(
+      ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
+    String host = advertisedHost(node, listener);
+    if (node.namespace().isEmpty()
+        || !bundle.dns().resolve(host, node.namespace()).resolvesToServiceOrPod()) {
+      return;
+    }
+    bundle.workloads().stream()
+        .filter(
+            client -> !K8sObject.mayBeSameNamespace(client.object().namespace(), node.namespace()))
+        .filter(client -> client.podSpec().at("dnsConfig", "searches") == null)
+        .filter(client ->
+            bundle.dns().resolve(host, client).kind() == ResolvedHost.Kind.OTHER_NAMESPACE)
+        .filter(client -> connectsTo(bundle, client, node, listener))
+        .findFirst()
+        .ifPresent(client -> reporter
+            .at(
+                node.advertisedListenersLocation(),
+                "the listener %s of %s is advertised as \"%s\", which does not resolve for %s in the namespace \"%s\""
+                    .formatted(
+                        listener.name(),
+                        node.podName(),
+                        host,
+                        client.quotedName(),
+                        client.object().namespace()))
+            .host(host)
+            .consequence("the client cannot connect after the bootstrap request")
+            .help("add the namespace to the advertised host, as in %s.%s.svc"
+                .formatted(host, node.namespace())));
   }
 
   private static void checkBindAddress(
@@ -430,15 +464,17 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   /** Returns a workload of the bundle that connects to a listener. */
   private static Optional<Workload> findClientWorkload(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    for (Workload workload : bundle.workloads()) {
-      if (bundle.nodesOf(workload).isEmpty()
-          && BootstrapConnection.findAll(bundle, workload).stream()
-              .anyMatch(use -> use.target().equals(node.workload())
-                  && use.port() == listener.bindAddress().port())) {
-        return Optional.of(workload);
-      }
-    }
-    return Optional.empty();
+    return bundle.workloads().stream()
+        .filter(workload -> connectsTo(bundle, workload, node, listener))
+        .findFirst();
+  }
+
+  private static boolean connectsTo(
+      ManifestModel bundle, Workload workload, KafkaNode node, NodeListener listener) {
+    return bundle.nodesOf(workload).isEmpty()
+        && BootstrapConnection.findAll(bundle, workload).stream()
+            .anyMatch(use -> use.target().equals(node.workload())
+                && use.port() == listener.bindAddress().port());
   }
 
   /** Returns whether nothing in the pod listens on the advertised port. */

@@ -10,6 +10,7 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.DeclaredSecret;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.OperatorNames;
@@ -106,10 +107,17 @@ public final class DanglingReference implements LintRule {
                 && hasVolumesOfStorageClass(bundle.set(), reference.name())
             || reference.purpose() == ObjectReference.ReferencePurpose.CLAIM
                 && isPvcCreatedByStatefulSet(bundle, workload.object().namespace(), reference)
-            || bundle.context().externalSecretNames().contains(reference.name())
+            || bundle.context().findDeclaredSecret(reference.name()).isPresent()
             || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
     boolean isSaidBefore = reference.purpose() == ObjectReference.ReferencePurpose.FILES
         && reference.key().isPresent();
+    if (reference.kind().equals("Secret") && !isSaidBefore) {
+      bundle
+          .context()
+          .findDeclaredSecret(reference.name())
+          .filter(secret -> !secret.isAvailableIn(workload.object().namespace()))
+          .ifPresent(secret -> reportSecretInOtherNamespace(workload, reference, secret, reporter));
+    }
     if (!isElsewhere && !isSaidBefore) {
       // A single Kafka node has no peers that need the Service for DNS names. If a host name under
       // the Service is used anyway, KK5016 reports it.
@@ -140,6 +148,32 @@ public final class DanglingReference implements LintRule {
     }
   }
 
+  /** The finding is a warning, because a tool such as Reflector may copy the Secret. */
+  private static void reportSecretInOtherNamespace(
+      Workload workload, ObjectReference reference, DeclaredSecret secret, Reporter reporter) {
+    String namespace = workload.object().namespace();
+    reporter
+        .at(
+            workload.object(),
+            reference.location(),
+            "%s of %s refers to the Secret \"%s\", which is not created in the namespace \"%s\""
+                .formatted(reference.referrer(), workload.quotedName(), secret.name(), namespace))
+        .severity(WARNING)
+        .impact(Impact.CANNOT_RUN)
+        .consequence(describeConsequence(reference))
+        .help(helpForSecretInOtherNamespace(secret, namespace));
+  }
+
+  private static String helpForSecretInOtherNamespace(DeclaredSecret secret, String namespace) {
+    boolean servesAnotherApplication = secret.namespaces().size() > 1;
+    if (secret.user().isEmpty() || servesAnotherApplication) {
+      return "declare a separate user with \"namespace: %s\" in kafka.yaml, and use that user's Secret"
+          .formatted(namespace);
+    }
+    return "set users.%s.namespace: %s in kafka.yaml, and run mvn kafka-k3s:secrets"
+        .formatted(secret.user().get(), namespace);
+  }
+
   private static String helpForMissingObject(
       ObjectReference reference, boolean mayLiveOutside, ManifestModel bundle) {
     if (!mayLiveOutside) {
@@ -149,7 +183,8 @@ public final class DanglingReference implements LintRule {
     if (!reference.kind().equals("Secret")) {
       return create;
     }
-    Set<String> known = new TreeSet<>(bundle.context().externalSecretNames());
+    Set<String> known = new TreeSet<>();
+    bundle.context().declaredSecrets().forEach(secret -> known.add(secret.name()));
     SecretSource.findAllIn(bundle.set().objects()).forEach(secret -> known.add(secret.name()));
     known.remove(reference.name());
     return NearestName.findAmong(reference.name(), known)

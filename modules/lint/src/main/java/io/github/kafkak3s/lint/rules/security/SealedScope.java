@@ -32,7 +32,7 @@ public final class SealedScope implements LintRule {
         boolean isElsewhere = !isWhole
             || !reference.kind().equals("Secret")
             || !reference.isNeededBy(workload)
-            || bundle.context().externalSecretNames().contains(reference.name())
+            || bundle.context().findDeclaredSecret(reference.name()).isPresent()
             || sources.stream().anyMatch(source -> source.produces(namespace, reference.name()));
         if (!isElsewhere) {
           sources.stream()
