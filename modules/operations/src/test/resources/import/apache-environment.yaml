@@ -10,7 +10,15 @@ spec:
   # supported release is 3.9.2 (KK0005).
   version: 3.9.2
   clusterId: oh-sxaDRTcyAr6pFRbXyzA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     kafka: {replicas: 3, storage: {size: 1Gi}}
   restarter: true
@@ -39,5 +47,9 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: containers[kafka-container].command.

@@ -8,9 +8,17 @@ spec:
   # The image docker.io/bitnamilegacy/kafka:4.0.0-debian-12-r10 was replaced, because it gets no
   # more updates (KK4013).
   version: 4.0.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     controller: {replicas: 3, storage: {size: 8Gi}}
   restarter: true
@@ -47,5 +55,9 @@ spec:
 #>   - transaction.state.log.min.isr was 1 and is now 2.
 #>   - transaction.state.log.replication.factor was 1 and is now 3.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/bitnamilegacy/kafka:4.0.0-debian-12-r10 was replaced, because it gets no more updates (KK4013).
 #>   - Fields that were not imported from StatefulSet kafka-controller: securityContext, containers[kafka].securityContext.

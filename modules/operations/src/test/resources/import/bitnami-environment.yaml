@@ -8,9 +8,15 @@ spec:
   # The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more
   # updates (KK4013).
   version: 3.9.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     kafka:
       replicas: 3
@@ -44,7 +50,9 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more updates (KK4013).
 #>   - Fields that were not imported from StatefulSet kafka: securityContext, containers[kafka].command, containers[kafka].livenessProbe, containers[kafka].readinessProbe.
 #>   - Environment variables that were not imported: KAFKA_KRAFT_CLUSTER_ID, ALLOW_PLAINTEXT_LISTENER.

@@ -7,7 +7,15 @@ metadata: {name: events, namespace: shop}
 spec:
   version: 4.3.1
   clusterId: mV3xQeP8S4uTgk1dWc6hRA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     events:
       replicas: 3
@@ -38,4 +46,8 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - queued.max.request.bytes was -1 and is now 106954752.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet events: securityContext, containers[kafka].command, containers[kafka].args, volumeClaimTemplates[data].

@@ -9,8 +9,16 @@ spec:
   # more updates (KK4013).
   version: 3.9.0
   clusterId: Zt3xUq8mTPe0Yw2Vd7hJbA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   bootstrap: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
   restarter: true
@@ -59,7 +67,11 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, SASL_PLAINTEXT, PLAIN) and is now removed.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r12 was replaced, because it gets no more updates (KK4013).
 #>   - Fields that were not imported from StatefulSet bus-controller: securityContext, initContainers[fill], containers[kafka].securityContext, volumes[config].
 #>   - Fields that were not imported from ConfigMap bus-options: data.fill.sh.

@@ -9,6 +9,13 @@ spec:
   # supported. The nearest supported release is 3.9.2 (KK0005).
   version: 3.9.2
   clusterId: 6PMpHYL9QkeyXRj9Nrp4KA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
@@ -19,13 +26,14 @@ spec:
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
   # The new cluster has no Service for kafka-headless:9092. Point clients to kafka-bootstrap:9092.
-# This file replaces these objects: Namespace kafka-kraft, StatefulSet kafka, Service
-# kafka-headless, PodDisruptionBudget kafka.
+# This file replaces these objects: StatefulSet kafka, Service kafka-headless, PodDisruptionBudget
+# kafka.
 # Fields that were not imported from StatefulSet kafka: terminationGracePeriodSeconds,
 # securityContext, containers[kafka].command, containers[kafka].args,
 # containers[kafka].startupProbe, containers[kafka].readinessProbe, volumes[config].
 # Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.
 # Environment variables that were not imported: BASE_ID.
+# Objects that were not imported: Namespace kafka-kraft.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
@@ -41,6 +49,9 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/confluentinc/cp-kafka:7.6.1 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: terminationGracePeriodSeconds, securityContext, containers[kafka].command, containers[kafka].args, containers[kafka].startupProbe, containers[kafka].readinessProbe, volumes[config].
 #>   - Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.

@@ -11,10 +11,16 @@ spec:
   # confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one
   # (KK0005).
   version: 3.9.2
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
   # The number of known KRaft controllers was 0 and is now 1.
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     broker:
       replicas: 1
@@ -70,6 +76,9 @@ spec:
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image wurstmeister/kafka:2.13-2.8.1 was replaced, because it is not apache/kafka or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one (KK0005).
 #>   - Fields that were not imported from Deployment broker: containers[kafka].lifecycle.

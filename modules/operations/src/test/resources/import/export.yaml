@@ -7,7 +7,13 @@ metadata: {name: bus, namespace: plant}
 spec:
   version: 4.1.0
   clusterId: q3mBf0RzTkSVh7nXw2LdYA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     bus: {replicas: 1, storage: {size: 9Gi}}
   config:
@@ -37,4 +43,7 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject, affinity.nodeAffinity, initContainers[owner], initContainers[plugins].

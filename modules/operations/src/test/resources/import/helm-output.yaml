@@ -9,6 +9,8 @@ spec:
   clusterId: aGVsbS10ZXN0LWNsdXN0ZQ
   bootstrap: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     test-kafka-lite:
       replicas: 3
@@ -45,6 +47,7 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
 #>   - Fields that were not imported from StatefulSet test-kafka-lite: affinity.podAntiAffinity, securityContext, serviceAccountName, enableServiceLinks, initContainers[kafka-init], containers[kafka].command, containers[kafka].args, containers[kafka].livenessProbe, containers[kafka].readinessProbe, volumes[config].
 #>   - Fields that were not imported from PodDisruptionBudget test-kafka-lite: maxUnavailable.

@@ -6,8 +6,14 @@ kind: KafkaCluster
 metadata: {name: events, namespace: shop}
 spec:
   version: 4.1.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The number of known KRaft controllers was 0 and is now 1.
   # The storage of the brokers was ephemeral or unknown and is now 20Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
@@ -71,7 +77,10 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The number of known KRaft controllers was 0 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 20Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
 #>   - Values that were left out (KK0007): spec.config.ssl.enabled.protocols.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys], volumes[events-claim0].
 #>   - Environment variables that were not imported: KAFKA_GC_LOG_OPTS, TZ.

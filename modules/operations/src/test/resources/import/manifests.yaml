@@ -8,9 +8,15 @@ spec:
   # The image confluentinc/cp-kafka:latest was replaced, because its tag names no Kafka release.
   # This is the newest supported release (KK9001).
   version: 4.4.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # Several Kafka nodes had the same id, so the ids were taken from the list of quorum voters
   # (KK2101).
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
@@ -19,12 +25,11 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
-# This file replaces these objects: Namespace kafka, StatefulSet kafka, Service kafka, ConfigMap
-# kafka-config.
+# This file replaces these objects: StatefulSet kafka, Service kafka, ConfigMap kafka-config.
 # Fields that were not imported from StatefulSet kafka: affinity.podAntiAffinity,
 # initContainers[copy-kafka-secrets], containers[kafka].readinessProbe,
 # containers[kafka].livenessProbe, volumes[kafka-secrets-data], volumes[kafka-secrets].
-# Objects that were not imported: Secret kafka-secrets.
+# Objects that were not imported: Namespace kafka, Secret kafka-secrets.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
 # broker.id, controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listeners, log.dirs.
@@ -40,6 +45,9 @@ spec:
 #>   - queued.max.request.bytes was -1 and is now 106954752.
 #>   - The Kafka version was unknown and is now 4.4.0.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image confluentinc/cp-kafka:latest was replaced, because its tag names no Kafka release. This is the newest supported release (KK9001).
 #>   - Several Kafka nodes had the same id, so the ids were taken from the list of quorum voters (KK2101).
 #>   - Fields that were not imported from StatefulSet kafka: affinity.podAntiAffinity, initContainers[copy-kafka-secrets], containers[kafka].readinessProbe, containers[kafka].livenessProbe, volumes[kafka-secrets-data], volumes[kafka-secrets].

@@ -7,7 +7,12 @@ metadata: {name: kafka, namespace: shop}
 spec:
   version: 4.3.1
   image: {repository: harbor.lan/hub/apache/kafka}
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 6Gi.
   nodePools:
     kafka:
       replicas: 1
@@ -75,6 +80,8 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 6Gi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet kafka: containers[exporter], containers[kafka].command, volumes[config].
 #>   - Fields that were not imported from NetworkPolicy clients: ingress.
 #>   - Environment variables that were not imported: KAFKA_OPTS.

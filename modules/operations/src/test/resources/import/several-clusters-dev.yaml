@@ -7,7 +7,13 @@ metadata: {name: kafka, namespace: dev}
 spec:
   version: 4.1.0
   clusterId: JtqIxbw8Rb-wSp20pvBqwA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     kafka:
       replicas: 1
@@ -37,3 +43,6 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.

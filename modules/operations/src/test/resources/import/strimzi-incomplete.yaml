@@ -6,10 +6,16 @@ kind: KafkaCluster
 metadata: {name: bus, namespace: bus}
 spec:
   version: 4.1.2
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The manifests have no KafkaNodePool for this cluster. Check and correct the replicas and the
   # storage.
   # The number of known KRaft controllers was 0 and is now 1.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     bus: {replicas: 1, storage: {size: 5Gi}}
   config:
@@ -37,3 +43,6 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The number of known KRaft controllers was 0 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.

@@ -6,9 +6,15 @@ kind: KafkaCluster
 metadata: {name: shop, namespace: shop}
 spec:
   version: 4.3.1
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
   # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
@@ -56,4 +62,7 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from Kafka shop: kafka.listeners[tills].configuration.brokerCertChainAndKey.

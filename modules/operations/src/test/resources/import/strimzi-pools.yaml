@@ -8,8 +8,18 @@ metadata: {name: orders, namespace: events}
 spec:
   version: 4.2.0
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   bootstrap: false
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   # The StorageClass of the controllers was the default class and is now local-path.
+  # The memory limit of the controllers was not set and is now 512Mi.
+  # The heap size of the controllers was not set and is now 256Mi.
+  # The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     controller:
       roles: [controller]
@@ -80,5 +90,10 @@ spec:
 #>   - message.max.bytes was 10MB and is now 1048588 (KK0003).
 #>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - unclean.leader.election.enable was true and is now false (KK3014).
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The StorageClass of the controllers was the default class and is now local-path.
+#>   - The memory limit of the controllers was not set and is now 512Mi.
+#>   - The heap size of the controllers was not set and is now 256Mi.
+#>   - The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from Kafka orders: kafkaExporter.

@@ -8,9 +8,17 @@ metadata: {name: my-cluster}
 spec:
   # Kafka 3.7.0 is not supported, so this is the nearest supported release (KK0005).
   version: 3.9.2
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
   # The number of known KRaft controllers was 0 and is now 3.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     my-cluster: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -40,4 +48,8 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was 3.7.0 and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from Kafka my-cluster: zookeeper.

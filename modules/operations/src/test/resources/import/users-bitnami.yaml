@@ -7,9 +7,15 @@ metadata: {name: events, namespace: bitnami}
 spec:
   # The image bitnami/kafka:4.0.0 was replaced, because it gets no more updates (KK4013).
   version: 4.0.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
@@ -50,5 +56,8 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image bitnami/kafka:4.0.0 was replaced, because it gets no more updates (KK4013).
 #>   - Environment variables that were not imported: KAFKA_CLIENT_PASSWORDS.

@@ -7,7 +7,13 @@ metadata: {name: hub, namespace: calls}
 spec:
   version: 4.1.1
   clusterId: q3mBf0RzTkSVh7nXw2LdYA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     hub:
       replicas: 1
@@ -84,3 +90,6 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.

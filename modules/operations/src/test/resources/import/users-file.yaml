@@ -8,7 +8,13 @@ spec:
   # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
   # apache/kafka, so different clusters would share it (KK2111).
   version: 4.1.0
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events:
       replicas: 1
@@ -69,6 +75,9 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
 #>   - Fields that were not imported from StatefulSet events: volumes[login].
 #>   - Environment variables that were not imported: KAFKA_OPTS.

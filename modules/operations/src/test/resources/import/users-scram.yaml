@@ -7,7 +7,13 @@ metadata: {name: events, namespace: scram}
 spec:
   version: 4.1.0
   clusterId: oh-sxaDRTcyAr6pFRbXyzA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
   listeners: {CLIENT: {port: 9092, for: clients}}
@@ -56,4 +62,7 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet events: initContainers[format], containers[kafka].command.

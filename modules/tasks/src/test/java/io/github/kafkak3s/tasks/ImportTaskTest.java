@@ -114,6 +114,7 @@ class ImportTaskTest {
         .replaceFirst("(?s)(replicas: 3.*?replicas: )3", "$1PODS");
     assertEquals(
         importAsSingleLine(pools.replace("PODS", "7"), directory)
+            .replace("need 7 ", "need " + importedReplicas + " ")
             .replace("replicas: 7", "replicas: " + importedReplicas),
         importAsSingleLine(pools.replace("PODS", String.valueOf(sourceReplicas)), directory)
             .replace("The number of brokers was 9092 and is now 997. ", ""));

@@ -158,6 +158,12 @@ public final class ClusterImport {
     unreported.forEach((path, rule) -> differences.add(
         new Difference(Harm.OTHER, path, "Values that were left out", String.join(".", path))
             .withRule(rule)));
+    if (draft.valueAt(KafkaYamlComposer.CREATE_NAMESPACE) != null) {
+      String text =
+          "The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.";
+      differences.add(new Difference(Harm.OTHER, KafkaYamlComposer.CREATE_NAMESPACE, text));
+      draft.addComment(text, KafkaYamlComposer.CREATE_NAMESPACE);
+    }
     if (!cluster.canReuseDisks()) {
       differences.add(new Difference(
           Harm.DATA_LOSS,

@@ -24,6 +24,7 @@ final class KafkaYamlComposer {
   static final String SPEC = "spec";
   static final String CONFIG = "config";
   static final String RETENTION_BYTES = "log.retention.bytes";
+  static final List<String> CREATE_NAMESPACE = List.of(SPEC, "namespace", "create");
   private static final List<String> METADATA = List.of("metadata");
   private static final Set<String> SECURITY_FIELDS =
       Set.of("tls", "authentication", "networkPolicy");
@@ -66,6 +67,7 @@ final class KafkaYamlComposer {
           METADATA);
     }
     putMatchingFields(name -> !SECURITY_FIELDS.contains(name));
+    draft.put(false, CREATE_NAMESPACE);
     if (cluster.canReuseDisks()) {
       draft.put(false, SPEC, "bootstrap");
     } else if (cluster.hasKnownLogDirectories()) {

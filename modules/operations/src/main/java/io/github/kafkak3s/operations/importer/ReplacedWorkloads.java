@@ -16,6 +16,7 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
+import io.github.kafkak3s.operations.importer.comparison.HeapOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -229,8 +230,8 @@ final class ReplacedWorkloads {
         || isLocalToScript
         || isSetting
         || switch (name) {
-          case MemoryFields.HEAP_VARIABLE ->
-            value.filter(MemoryFields::setsOnlyHeap).isPresent();
+          case HeapOptions.HEAP_VARIABLE ->
+            value.filter(HeapOptions::setsOnlyHeap).isPresent();
           case TopicImporter.CREATE_TOPICS_VARIABLE -> value.isPresent();
           case DeclaredUsers.CLIENT_USERS ->
             value.isPresent() && !imported.users().isEmpty();

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.importer;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,9 +44,6 @@ final class SourceInventory {
     this.namespace = namespace;
     this.objectsById =
         set.objects().stream().collect(Collectors.groupingBy(K8sObject::id, Collectors.counting()));
-    set.ofKind("Namespace").stream()
-        .filter(object -> object.name().equals(namespace))
-        .forEach(this::markReplaced);
   }
 
   ConsumedFields fields() {
@@ -86,10 +84,12 @@ final class SourceInventory {
       String owner = countByKind.get(object.kind()) > MAX_SEPARATE_OBJECTS
           ? object.kind() + " objects"
           : describeObject(object);
+      // Without "spec", the unread fields are probably the misplaced settings of a topic or user.
+      boolean lacksSpec = StrimziCluster.isMemberKind(object) && object.node().at("spec") == null;
       for (String path : fields.unreadPaths(object.node())) {
         notes.reportItem(
-            Harm.OTHER,
-            "Fields that were not imported from " + owner,
+            lacksSpec ? Harm.NOT_COMPARED : Harm.OTHER,
+            "Fields that were not imported from " + (lacksSpec ? describeObject(object) : owner),
             path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""));
       }
     }

@@ -23,6 +23,7 @@ import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
+import io.github.kafkak3s.operations.importer.comparison.HeapOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -87,8 +88,8 @@ final class WorkloadNodes {
               roles,
               readDisk(node),
               readResources(node),
-              MemoryFields.parseMaxHeap(
-                  node.environment().knownValue(MemoryFields.HEAP_VARIABLE).orElse("")),
+              HeapOptions.parseMaxHeap(
+                  node.environment().knownValue(HeapOptions.HEAP_VARIABLE).orElse("")),
               node.declaredConfig()
                   .findExplicit(RACK)
                   .flatMap(NodeProperty::value)

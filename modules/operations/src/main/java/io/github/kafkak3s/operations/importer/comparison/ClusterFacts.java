@@ -21,7 +21,11 @@ public record ClusterFacts(
    * @param volumes the known persistent volumes that hold its log directories
    */
   public record NodeFacts(
-      boolean isBroker, boolean isController, Settings settings, List<VolumeFacts> volumes) {}
+      boolean isBroker,
+      boolean isController,
+      Settings settings,
+      List<VolumeFacts> volumes,
+      PodFacts pod) {}
 
   /**
    * A persistent volume.

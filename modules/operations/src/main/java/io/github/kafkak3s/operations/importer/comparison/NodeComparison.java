@@ -6,10 +6,14 @@ import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.VolumeFact
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the Kafka version, the number of Kafka nodes, and their storage. */
+/**
+ * Compares the Kafka version, the number of Kafka nodes, and their storage, memory and placement.
+ */
 final class NodeComparison {
   private static final List<String> POOLS = List.of("spec", "nodePools");
 
@@ -45,8 +49,8 @@ final class NodeComparison {
         "The number of known KRaft controllers",
         countControllers(before),
         countControllers(after));
-    comparison.compareStorage("brokers", before.brokers(), after.brokers());
-    comparison.compareStorage(
+    comparison.compareNodes("brokers", before.brokers(), after.brokers());
+    comparison.compareNodes(
         "controllers", before.dedicatedControllers(), after.dedicatedControllers());
     return comparison.differences;
   }
@@ -55,10 +59,41 @@ final class NodeComparison {
     return cluster.nodes().stream().filter(NodeFacts::isController).count();
   }
 
-  private void compareStorage(String role, List<NodeFacts> before, List<NodeFacts> after) {
+  private void compareNodes(String role, List<NodeFacts> before, List<NodeFacts> after) {
     if (before.isEmpty() || after.isEmpty()) {
       return;
     }
+    compareStorage(role, before, after);
+    addIfChanged(
+        Harm.OTHER,
+        "The memory limit of the " + role,
+        describeMemory(before, PodFacts::memoryLimit),
+        describeMemory(after, PodFacts::memoryLimit));
+    addIfChanged(
+        Harm.OTHER,
+        "The heap size of the " + role,
+        describeMemory(before, PodFacts::heap),
+        describeMemory(after, PodFacts::heap));
+    if (after.size() > 1 && areSeparated(after) && !areSeparated(before)) {
+      differences.add(new Difference(
+          Harm.OTHER,
+          POOLS,
+          "The %s now need %s Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred"
+              .formatted(role, after.size())));
+    }
+  }
+
+  private static boolean areSeparated(List<NodeFacts> nodes) {
+    return nodes.stream().allMatch(node -> node.pod().isSeparated());
+  }
+
+  private static String describeMemory(
+      List<NodeFacts> nodes, Function<PodFacts, Optional<Quantity>> size) {
+    return alternatives(nodes.stream()
+        .map(node -> size.apply(node.pod()).map(Quantity::toCanonicalForm).orElse("not set")));
+  }
+
+  private void compareStorage(String role, List<NodeFacts> before, List<NodeFacts> after) {
     boolean isSmaller = capacity(after).compareTo(capacity(before)) < 0;
     addIfChanged(
         isSmaller ? Harm.DATA_LOSS : Harm.OTHER,

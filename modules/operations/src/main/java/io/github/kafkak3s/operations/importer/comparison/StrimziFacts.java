@@ -36,7 +36,8 @@ public final class StrimziFacts {
           pool.volumes().stream()
               .filter(StrimziPool.Volume::isPersistent)
               .map(StrimziFacts::readVolume)
-              .toList());
+              .toList(),
+          PodFacts.of(model, pool));
       nodes.addAll(Collections.nCopies(pool.replicas().orElseThrow(), node));
     }
     return new ClusterFacts(

@@ -36,7 +36,7 @@ public final class WorkloadFacts {
         Optional.of(cluster.nodes().get(0))
             .filter(KafkaNode::isReleaseKnown)
             .map(node -> cluster.oldestRelease().version()),
-        cluster.nodes().stream().map(WorkloadFacts::readNode).toList(),
+        cluster.nodes().stream().map(node -> readNode(cluster, node)).toList(),
         readListeners(bundle, cluster),
         ClusterFacts.topicsByName(topics),
         access);
@@ -75,7 +75,7 @@ public final class WorkloadFacts {
         arguments.size() > 4 ? arguments.get(4) : Acl.ANY);
   }
 
-  private static NodeFacts readNode(KafkaNode node) {
+  private static NodeFacts readNode(KafkaCluster cluster, KafkaNode node) {
     Map<Optional<YamlMap>, VolumeFacts> volumes = new LinkedHashMap<>();
     node.logDirectories().stream()
         .filter(LogDirectory::isPersistent)
@@ -85,7 +85,8 @@ public final class WorkloadFacts {
         !node.isDedicatedController(),
         node.isController(),
         Settings.of(node.declaredConfig()),
-        List.copyOf(volumes.values()));
+        List.copyOf(volumes.values()),
+        PodFacts.of(cluster, node));
   }
 
   private static List<ListenerFacts> readListeners(ManifestModel bundle, KafkaCluster cluster) {
