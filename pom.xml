@@ -33,6 +33,7 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <fabric8.version>8.0.0</fabric8.version>
     <!-- The oldest supported release. Code compiled against it runs in pods and child processes with the jars of
          any later release. Kafka is never on the plugin's class path. -->
@@ -87,9 +88,20 @@
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>
+        <!-- The version of Fabric8. Otherwise, a test library would choose the version in the published POM. -->
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>3.2.3</version>
+      </dependency>
+      <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
-        <version>1.87</version>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
@@ -198,12 +210,6 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
-          <configuration>
-            <archive>
-              <!-- Decompression would add about 10% to class loading, which dominates a goal's run time. -->
-              <compress>false</compress>
-            </archive>
-          </configuration>
           <executions>
             <execution>
               <!-- A module whose test fixtures are used by other modules binds this execution to a phase. -->
@@ -237,6 +243,38 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <!-- For mvn dependency:analyze -->
+          <configuration>
+            <failOnWarning>true</failOnWarning>
+            <ignoredDependencies>
+              <!-- The modules end up in one jar. -->
+              <ignored>io.github.kafkak3s</ignored>
+              <!-- The test libraries, which test-support provides to all modules. -->
+              <ignored>com.google.jimfs</ignored>
+              <ignored>com.networknt</ignored>
+              <ignored>com.tngtech.archunit</ignored>
+              <ignored>io.github.java-diff-utils</ignored>
+              <ignored>net.jqwik</ignored>
+              <ignored>org.awaitility</ignored>
+              <ignored>org.junit.*</ignored>
+              <ignored>org.opentest4j</ignored>
+            </ignoredDependencies>
+            <ignoredUsedUndeclaredDependencies>
+              <!-- Tests use these libraries of other modules. Declaring them with the scope "test" would hide them from the plugin. -->
+              <ignored>com.fasterxml.jackson.core:jackson-annotations</ignored>
+              <ignored>org.yaml:snakeyaml</ignored>
+              <ignored>tools.jackson.core</ignored>
+              <!-- These come with maven-core and the testing harness, and must have their versions. -->
+              <ignored>javax.inject</ignored>
+              <ignored>org.apache.maven*</ignored>
+              <ignored>org.codehaus.plexus</ignored>
+              <ignored>org.eclipse.sisu</ignored>
+              <ignored>org.mockito</ignored>
+            </ignoredUsedUndeclaredDependencies>
+            <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+            <!-- Bytecode analysis cannot see what Javadoc or a test needs at run time. -->
+            <ignoreNonCompile>true</ignoreNonCompile>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -339,6 +377,26 @@
               <execution>
                 <goals>
                   <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Builds the sources jars that the plugin's build merges. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
                 </goals>
               </execution>
             </executions>

@@ -42,7 +42,6 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
-    <jar.contents>${project.build.directory}/jar-contents</jar.contents>
     <builds.included>*/pom.xml,init</builds.included>
     <builds.excluded>adoption/pom.xml,quarkus/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
   </properties>
@@ -66,34 +65,10 @@
       <version>3.15.2</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The libraries of the modules, in order of use: the class loader opens jars in this order, and only when it needs them. -->
     <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-apps</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-policy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-networking</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-tasks</artifactId>
+      <version>${project.version}</version>
     </dependency>
 
     <dependency>
@@ -137,14 +112,76 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The published POM has no parent and names no internal module, so the jar can be installed on its own. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise, Shade could take stale classes from its own previous output. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Packs the modules into the jar. Their libraries become dependencies in the published POM. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>${project.groupId}:*</include>
+                </includes>
+              </artifactSet>
+              <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Shade always compresses the jar, which adds about 10% to the class loading of every goal. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>decompress</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="plugin.jar" value="${project.build.directory}/${project.build.finalName}.jar"/>
+                <move file="${plugin.jar}" tofile="${plugin.jar}.compressed"/>
+                <!-- A fixed local time gives the same bytes in every time zone. -->
+                <zip destfile="${plugin.jar}" compress="false" encoding="UTF-8" modificationtime="01/01/2026 10:00 AM">
+                  <zipfileset src="${plugin.jar}.compressed"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Removes the parent from the POM that Shade writes, so that the plugin can be published on its own. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <version>1.7.3</version>
         <executions>
           <execution>
             <id>flatten</id>
-            <phase>process-resources</phase>
+            <phase>package</phase>
             <goals>
               <goal>flatten</goal>
             </goals>
@@ -157,73 +194,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- The next four plugins pack the classes of all modules into one uncompressed jar. -->
-      <plugin>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jar-contents</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${jar.contents}</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jar-contents</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeGroupIds>${project.groupId}</includeGroupIds>
-              <includeScope>provided</includeScope>
-              <excludes>META-INF/**</excludes>
-              <overWriteReleases>true</overWriteReleases>
-              <overWriteSnapshots>true</overWriteSnapshots>
-              <outputDirectory>${jar.contents}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>jar-contents</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${jar.contents}</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${project.build.outputDirectory}</directory>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <classesDirectory>${jar.contents}</classesDirectory>
-        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-invoker-plugin</artifactId>
@@ -280,23 +250,6 @@
 
   <profiles>
     <profile>
-      <!-- Always active in a checkout. The published POM has no profiles, and so omits this dependency. -->
-      <id>internal-modules</id>
-      <activation>
-        <file>
-          <exists>${basedir}/../modules</exists>
-        </file>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.github.kafkak3s</groupId>
-          <artifactId>kafka-k3s-tasks</artifactId>
-          <version>${project.version}</version>
-          <scope>provided</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <!-- The builds in src/it that start brokers. -->
       <id>slow</id>
       <properties>
@@ -330,47 +283,20 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Adds the modules' sources after compilation, for the sources and Javadoc jars only. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>module-sources</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>add-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>../modules/core/src/main/java</source>
-                    <source>../modules/runtime/src/main/java</source>
-                    <source>../modules/manifests/src/main/java</source>
-                    <source>../modules/compiler/src/main/java</source>
-                    <source>../modules/lint/src/main/java</source>
-                    <source>../modules/local-brokers/src/main/java</source>
-                    <source>../modules/operations/src/main/java</source>
-                    <source>../modules/tasks/src/main/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
+            <artifactId>maven-shade-plugin</artifactId>
+            <configuration>
+              <createSourcesJar>true</createSourcesJar>
+            </configuration>
           </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
+              <includeDependencySources>true</includeDependencySources>
+              <includeTransitiveDependencySources>true</includeTransitiveDependencySources>
+              <dependencySourceIncludes>
+                <include>${project.groupId}:*</include>
+              </dependencySourceIncludes>
               <!-- Tags are optional where the description is enough. -->
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>

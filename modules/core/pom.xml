@@ -23,6 +23,10 @@
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.github.kafkak3s</groupId>
       <artifactId>kafka-k3s-test-support</artifactId>
       <version>${project.version}</version>

@@ -10,8 +10,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,23 +57,6 @@ class DescriptorTest {
       assertNull(goal.getDependencyResolutionRequired(), name);
       assertNull(goal.getDependencyCollectionRequired(), name);
     });
-  }
-
-  /**
-   * The published POM must not refer to a parent or to an internal module, because installing the
-   * jar by itself installs neither.
-   */
-  @Test
-  void publishedPomHasNoParentAndNoInternalModules() throws Exception {
-    String pom = Files.readString(Path.of("target/.flattened-pom.xml"));
-    assertFalse(pom.contains("<parent>"));
-    assertEquals(
-        List.of("kafka-k3s-maven-plugin"),
-        Pattern.compile("<artifactId>(kafka-k3s-.*)</")
-            .matcher(pom)
-            .results()
-            .map(id -> id.group(1))
-            .toList());
   }
 
   @Test
