@@ -70,6 +70,13 @@ final class StartDiagnosis {
     context.pods().stream()
         .filter(pod -> pod.node().isController())
         .forEach(pod -> controllers.add(pod.id()));
+    // A misconfigured quorum may never have a leader that could report these voters.
+    Set<Integer> absentVoters = new TreeSet<>();
+    byVoters.keySet().forEach(absentVoters::addAll);
+    absentVoters.removeAll(controllers);
+    if (census.leader() < 0 && !absentVoters.isEmpty()) {
+      sentences.add("no controller has the node id of these voters: " + joinSorted(absentVoters));
+    }
     if (census.leader() >= 0 && !census.voters().keySet().equals(controllers)) {
       sentences.add("the quorum led by node %s has the voters %s, but the controllers are %s"
           .formatted(

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.brokers.local.LocalBundles;
+import io.github.kafkak3s.compiler.SampleBundles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +141,17 @@ class ClusterStartTest {
     assertFailsWith(
         "the quorum led by node 1 has the voters 1, but the controllers are 0, 1, 2",
         runStartStep());
+  }
+
+  @Test
+  void reportsAbsentVoterWhenQuorumHasNoLeader() throws Exception {
+    SortedMap<String, String> files =
+        new TreeMap<>(CaseFiles.readFiles(SampleBundles.bundle("three-combined")));
+    files.replaceAll((name, text) -> text.replace("node.id=2\n", "node.id=1\n"));
+    CaseFiles.replaceContents(directory, files);
+    fake = new FakeCluster(LocalBundles.loadModel(directory).clusters().get(0), 500_000);
+    stubClusterState("-1", List.of());
+    assertFailsWith("no controller has the node id of these voters: 2", runStartStep());
   }
 
   @Test

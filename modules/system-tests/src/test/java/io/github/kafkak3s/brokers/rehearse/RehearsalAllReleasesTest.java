@@ -334,7 +334,14 @@ class RehearsalAllReleasesTest {
         release,
         EnumSet.of(Step.FORM, Step.TOPICS));
     assertStepFails(rehearsal, Step.FORM, "kafka-1 and kafka-2 both have the node id 1");
-    assertStepFails(rehearsal, Step.FORM, "these voters have never fetched from it: 2");
+    // The election is a race. If kafka-2 wins it as node 1, the other voters know another address
+    // for their leader. The report must name the missing voter with or without a working leader.
+    List<String> details = resultOfStep(rehearsal, Step.FORM).details();
+    assertTrue(
+        details.stream()
+            .anyMatch(line -> line.endsWith("these voters have never fetched from it: 2")
+                || line.equals("no controller has the node id of these voters: 2")),
+        details::toString);
     assertEquals(Outcome.SKIPPED, resultOfStep(rehearsal, Step.TOPICS).outcome());
   }
 
