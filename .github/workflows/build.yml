@@ -29,8 +29,8 @@ jobs:
             25
             17
           cache: maven
-      # There is no cluster in this job, so the script skips its end-to-end step.
-      - run: .ci/run
+      # The end-to-end tests have their own jobs.
+      - run: .ci/run --skip-e2e
 
   end-to-end:
     name: End-to-end on K3s (${{ matrix.tests }})

@@ -2,7 +2,6 @@ package io.github.kafkak3s.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.backup.BackupWorkload;
 import io.github.kafkak3s.backup.RestoreAudit;
 import java.io.IOException;
@@ -20,8 +19,6 @@ import org.junit.jupiter.api.function.Executable;
  */
 final class BackupFixture {
   static final String PASSWORD_FILE = "target/kafka-k3s/secrets/kafka/kafka-backup-password.yaml";
-
-  private static final int IMAGES_UNAVAILABLE_EXIT_CODE = 3;
 
   private static final String STORAGE_FILE = "storage.yaml";
 
@@ -160,11 +157,6 @@ final class BackupFixture {
   }
 
   private TestNamespace startStorage() {
-    String script =
-        CaseFiles.repositoryRoot().resolve("tools/testing/backup-images").toString();
-    Command.Result images = project().start(List.of(script)).awaitExit();
-    assumeTrue(images.status() != IMAGES_UNAVAILABLE_EXIT_CODE, images::toString);
-    images.outputOrFail();
     TestNamespace storage = testCluster.createNamespace("s3");
     project().write("s3.yaml", S3_SERVER);
     storage.kubectl("create", "-f", "s3.yaml");

@@ -1,0 +1,48 @@
+// cert-manager's controllers for Certificates, with the issuers selfSigned and ca only. No listener, no webhook.
+package main
+
+import (
+	"context"
+	"log"
+	"os"
+	"time"
+
+	"github.com/cert-manager/cert-manager/pkg/controller"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/approver"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/ca"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificaterequests/selfsigned"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/issuing"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/keymanager"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/readiness"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/requestmanager"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/revisionmanager"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/trigger"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/clusterissuers"
+	_ "github.com/cert-manager/cert-manager/pkg/controller/issuers"
+	_ "github.com/cert-manager/cert-manager/pkg/issuer/ca"
+	_ "github.com/cert-manager/cert-manager/pkg/issuer/selfsigned"
+)
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
+func main() {
+	ctx := context.Background()
+	options := controller.ContextOptions{Kubeconfig: os.Args[1]}
+	options.ClusterResourceNamespace = "cert-manager"
+	options.CertificateRequestMinimumBackoffDuration = time.Hour
+	options.CertificateRequestMaximumBackoffDuration = 32 * time.Hour
+	factory := must(controller.NewContextFactory(ctx, options))
+	for _, create := range controller.Known() {
+		instance := must(create(factory))
+		go func() { log.Fatal(instance.Run(2, ctx)) }()
+	}
+	shared := must(factory.Build())
+	shared.SharedInformerFactory.Start(nil)
+	shared.KubeSharedInformerFactory.Start(nil)
+	select {}
+}
