@@ -89,7 +89,7 @@ public final class LoopbackKubectl {
    * artifact.
    */
   public static void assumeToolsAvailable(String release) throws IOException {
-    assumeTrue(hasTools(release), release);
+    assumeTrue(hasTools(release), "the tools of Kafka " + release + " are not published");
   }
 
   /**

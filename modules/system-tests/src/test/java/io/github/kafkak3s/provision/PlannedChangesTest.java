@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalBundles;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalSettings;
@@ -45,14 +47,12 @@ import org.apache.kafka.common.resource.PatternType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Applies seeded random commits to a real broker. After each commit, the broker's topics and users
  * must equal their previous state with exactly the planned changes.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "starts a broker on a loopback address")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class PlannedChangesTest {
   private static final long SEED = Long.getLong("kafka-k3s.seed", 1);

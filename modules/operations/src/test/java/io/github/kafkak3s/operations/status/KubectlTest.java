@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
@@ -19,8 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests cluster queries against a fake kubectl script that prints saved output and logs each call.
  */
-@DisabledOnOs(OS.WINDOWS)
+@Requires(Requirement.POSIX)
 class KubectlTest {
   private static final String FAKE_KUBECTL_SCRIPT = """
       #!/bin/sh

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.runbook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
@@ -103,10 +104,6 @@ class LostDiskAllReleasesTest {
 
   private static void awaitInSync(LoopbackKubectl kubectl, Runbook page) throws Exception {
     String lacking = page.findBlock("--under-replicated-partitions");
-    for (int i = 0; i < 60 && kubectl.run(lacking).contains("Partition: "); i++) {
-      Thread.sleep(1_000);
-    }
-    String last = kubectl.run(lacking);
-    assertFalse(last.contains("Partition: "), last);
+    Polling.until(() -> kubectl.run(lacking), output -> !output.contains("Partition: "));
   }
 }

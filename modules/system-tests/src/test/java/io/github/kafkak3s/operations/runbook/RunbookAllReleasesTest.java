@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.brokers.local.BareNodeEnvironment;
 import io.github.kafkak3s.compiler.SampleBundles;
@@ -75,13 +76,7 @@ public class RunbookAllReleasesTest {
 
   private static void awaitFullIsr(LoopbackKubectl kubectl) throws Exception {
     String lacking = Runbook.of(DISK_RUNBOOK).findBlock("--under-replicated-partitions");
-    for (int i = 0; i < 30; i++) {
-      if (!kubectl.run(lacking).contains("Partition: ")) {
-        return;
-      }
-      Thread.sleep(1_000);
-    }
-    throw new AssertionError(kubectl.run(lacking));
+    Polling.until(() -> kubectl.run(lacking), output -> !output.contains("Partition: "));
   }
 
   @Reproduces(value = "KK9516", from = "4.0")

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.loopback.Runbook;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +51,7 @@ class RunbookTest {
 
   @ParameterizedTest
   @MethodSource("pages")
+  @Requires(Requirement.POSIX)
   void commandsAreValidShellAndUseKnownTools(String page) throws Exception {
     for (String block : Runbook.of(page).blocks()) {
       Process shell =
