@@ -9,6 +9,14 @@ spec:
   version: 3.9.2
   clusterId: J9eHEoTXSYmLaWxYRi3wNA
   image: {repository: confluentinc/cp-kafka, tag: 7.9.1}
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 20Gi}}
   restarter: true
@@ -39,6 +47,10 @@ spec:
 #>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet kafka1: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka2: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka3: metadata.labels.cluster.

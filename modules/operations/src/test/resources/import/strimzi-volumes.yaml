@@ -7,8 +7,16 @@ metadata: {name: store, namespace: store}
 spec:
   version: 4.3.1
   clusterId: 8nTq4mJZQ1yS5G1kxwH0aA
+  namespace:
+    # The bundle has no Namespace, because its Pod Security level could reject the pods that already
+    # run there. For a new namespace, set namespace.create: true.
+    create: false
   bootstrap: false
   # The storage of the brokers was 1Ti + 500Gi and is now 500Gi + 500Gi.
+  # The memory limit of the brokers was not set and is now 1Gi.
+  # The heap size of the brokers was not set and is now 512Mi.
+  # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
+  # node, set spread: preferred.
   nodePools:
     mixed:
       replicas: 3
@@ -38,3 +46,7 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - queued.max.request.bytes was -1 and is now 106954752.
+#>   - The memory limit of the brokers was not set and is now 1Gi.
+#>   - The heap size of the brokers was not set and is now 512Mi.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
+#>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
