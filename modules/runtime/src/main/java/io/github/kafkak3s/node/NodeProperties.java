@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The properties file of a Kafka node: its log directories, its listeners and the controller
@@ -107,6 +109,12 @@ final class NodeProperties {
   /** Returns the pod name, which is the first label of the host name. */
   private static String podOf(String address) {
     return address.replaceFirst("[.:].*", "");
+  }
+
+  Set<Integer> listenerPorts() {
+    return parseListProperty("listeners").stream()
+        .map(listener -> Integer.valueOf(listener.substring(listener.lastIndexOf(':') + 1)))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the bind address of the controller listener, such as {@code :9093}. */

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.node;
 
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +17,9 @@ import java.util.Optional;
  *
  * <p>{@code -javaagent:<jar>=<node properties>,<status file>} keeps either {@value #READY} or the
  * reason for not being ready in the status file. It also updates the file's modification time, so
- * that the probe can detect a frozen JVM. In a broker, it deletes {@link AbandonedBackupLinks}.
+ * that the probe can detect a frozen JVM. In a broker, it deletes {@link AbandonedBackupLinks}. If
+ * the environment variable {@code USAGE_PORT} is set, it also runs the {@link UsageReporter} and
+ * serves its metrics on that port.
  */
 public final class ReadinessAgent {
   /** The content of the status file while the node is in sync. */
@@ -64,11 +67,33 @@ public final class ReadinessAgent {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
+    reportUsage(new UsageReporter(node), file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
       repeatInBackground("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());
         return LINKS_PAUSE_MILLIS;
       });
+    }
+  }
+
+  private static void reportUsage(UsageReporter usage, Path file) {
+    String port = System.getenv("USAGE_PORT");
+    if (port == null) {
+      return;
+    }
+    repeatInBackground("usage", UsageReporter.PAUSE_MILLIS, () -> {
+      writeStatusFile(file, usage.measure());
+      return UsageReporter.PAUSE_MILLIS;
+    });
+    try {
+      MetricsEndpoint endpoint =
+          new MetricsEndpoint(new ServerSocket(Integer.parseInt(port)), usage::prometheusText);
+      repeatInBackground("usage-metrics", FIRST_PAUSE_MILLIS, () -> {
+        endpoint.serveNextRequest();
+        return 0;
+      });
+    } catch (IOException | IllegalArgumentException e) {
+      System.err.println("Kafka starts without heap and disk metrics on port " + port + ": " + e);
     }
   }
 

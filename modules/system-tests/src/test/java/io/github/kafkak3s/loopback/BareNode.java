@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +81,12 @@ public final class BareNode {
   public BareNode switchRelease(BareNodeEnvironment newMachine) {
     machine = newMachine;
     return this;
+  }
+
+  /** Adds an environment variable for subsequent starts. Call it after {@link #configureJvm}. */
+  public void addVariable(String name, String value) {
+    environment = new HashMap<>(environment);
+    environment.put(name, value);
   }
 
   public PropertiesLines options() {

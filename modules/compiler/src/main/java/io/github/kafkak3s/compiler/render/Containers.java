@@ -99,6 +99,7 @@ public final class Containers {
     if (cluster.security().isPresent()) {
       command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
     }
+    UsagePort.of(cluster).ifPresent(port -> command.add("USAGE_PORT=" + port));
     command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
   }
@@ -182,6 +183,7 @@ public final class Containers {
         .metrics()
         .flatMap(Metrics::jmxPort)
         .ifPresent(port -> ports.add(createPort(Metrics.PORT_NAME, port)));
+    UsagePort.of(cluster).ifPresent(port -> ports.add(createPort(UsagePort.NAME, port)));
     return ports;
   }
 

@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,26 @@ public final class MonitoringRenderer {
   /** Kubernetes truncates a longer prefix before it appends the random part of a pod name. */
   private static final int MAX_POD_PREFIX_LENGTH = 58;
 
+  private static final String USAGE_ENDPOINT = """
+      port: %s
+      relabelings: [{action: replace, targetLabel: kafka_cluster, replacement: "%s"}]
+      """;
+
   private MonitoringRenderer() {}
 
   /** Renders a PodMonitor for all pods of the cluster that have a metrics port. */
   static GenericObject renderPodMonitor(Cluster cluster) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("selector", Map.of("matchLabels", Labels.allPodsMatchLabels(cluster)));
-    spec.put("podMetricsEndpoints", List.of(Map.of("port", Metrics.PORT_NAME)));
+    List<Object> endpoints = new ArrayList<>();
+    if (cluster.metrics().orElseThrow().hasPodMonitor()) {
+      endpoints.add(Map.of("port", Metrics.PORT_NAME));
+    }
+    if (UsagePort.isScraped(cluster)) {
+      endpoints.add(GenericObject.parseSpec(
+          USAGE_ENDPOINT.formatted(UsagePort.NAME, ExporterRenderer.clusterLabelValue(cluster))));
+    }
+    spec.put("podMetricsEndpoints", endpoints);
     return GenericObject.createCustomResource(
         API_VERSION, "PodMonitor", Labels.createMetadata(cluster, cluster.name()), spec);
   }
@@ -31,6 +45,7 @@ public final class MonitoringRenderer {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
         readTemplate("alerts.yaml")
             + readTemplate("certificate-alert.yaml")
+            + (UsagePort.isScraped(cluster) ? readTemplate("usage-alerts.yaml") : "")
             + provisionerAlerts(cluster),
         cluster));
     return GenericObject.createCustomResource(

@@ -68,6 +68,10 @@ public final class NetworkPolicyRenderer {
         .metrics()
         .ifPresent(metrics ->
             metrics.jmxPort().ifPresent(port -> rules.add(metricsIngressRule(metrics, port))));
+    if (UsagePort.isScraped(cluster)) {
+      rules.add(metricsIngressRule(
+          cluster.metrics().orElseThrow(), UsagePort.of(cluster).orElseThrow()));
+    }
     return createPolicy(cluster, cluster.name(), nodes, rules);
   }
 

@@ -191,7 +191,7 @@ public final class Renderer {
       addObject(Component.METRICS, ExporterRenderer.render(cluster, metrics));
       addObject(Component.METRICS, NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
     }
-    if (metrics.hasPodMonitor()) {
+    if (metrics.hasPodMonitor() || UsagePort.isScraped(cluster)) {
       addObject(Component.METRICS, MonitoringRenderer.renderPodMonitor(cluster));
     }
     if (metrics.spec().value(MetricsSpec.ALERTS)) {

@@ -85,6 +85,8 @@ public enum Feature {
   JVM_RECOVERY(pods(Level.OVERLOAD_PROTECTION)
       .effect("Kafka restarts if its JVM is out of memory or frozen.")
       .fixes("A broker that is out of memory or frozen is not restarted.")),
+  USAGE_METRICS(pods(Level.OVERLOAD_PROTECTION)
+      .effect("Kafka pods report their heap and disk usage to the status goal and to Prometheus.")),
 
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(

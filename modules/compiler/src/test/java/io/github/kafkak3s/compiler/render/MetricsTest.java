@@ -16,10 +16,15 @@ class MetricsTest {
       "{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
 
   @Test
-  void enablingMetricsLeavesOtherObjectsUnchanged() {
+  void enablingMetricsChangesOnlyTheNetworkPolicy() {
     List<RenderedObject> watched = render(CLUSTER_WITH_METRICS);
     List<RenderedObject> before = render(Clusters.minimalCluster());
-    assertTrue(watched.containsAll(before), "no pod of Kafka restarts");
+    List<RenderedObject> changed =
+        before.stream().filter(each -> !watched.contains(each)).toList();
+    assertEquals(1, changed.size(), "no pod of Kafka restarts");
+    assertEquals(
+        "NetworkPolicy",
+        PatchApplierTest.treeOfFile(changed, "kafka-networkpolicy.yaml").get("kind"));
     assertEquals(before.size() + 5, watched.size());
   }
 

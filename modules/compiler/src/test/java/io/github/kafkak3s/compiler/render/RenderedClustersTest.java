@@ -148,6 +148,7 @@ class RenderedClustersTest {
       cluster
           .listenersOf(pool.roles())
           .forEach(listener -> opened.put(listener.portName(), listener.port()));
+      opened.put(UsagePort.NAME, 9309);
       assertEquals(opened, ports);
       String probed = pool.has(Role.BROKER) ? "replication" : "controller";
       boolean waits = cluster.nodes().size() > 1;

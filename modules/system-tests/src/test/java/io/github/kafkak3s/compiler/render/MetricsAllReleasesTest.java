@@ -89,7 +89,7 @@ class MetricsAllReleasesTest {
       performRollingUpdate(cluster, lab);
       String fired = lab.query(
           "max_over_time("
-              + "ALERTS{alertstate=\"firing\",alertname!~\"KafkaCertificateExpires|KafkaChangeNotApplied\"}[1h])");
+              + "ALERTS{alertstate=\"firing\",alertname!~\"KafkaCertificateExpires|KafkaChangeNotApplied|KafkaUsageNotMonitored\"}[1h])");
       assertFalse(fired.contains("\"value\""), fired);
       lab.beginFailure("a group reads no more");
       for (int record = 0; record < UNREAD_RECORDS; record++) {

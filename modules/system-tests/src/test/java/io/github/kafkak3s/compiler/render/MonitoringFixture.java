@@ -46,10 +46,11 @@ final class MonitoringFixture implements AutoCloseable {
   /**
    * The alerts that keep firing until the end of the test. The certificate alert is among them
    * because the test certificates expire within a day, and the provisioner's alert because
-   * kube-state-metrics does not run.
+   * kube-state-metrics does not run. The brokers run without the agent that serves the usage
+   * metrics.
    */
   private static final String PERSISTENT_ALERTS =
-      "KafkaGroupFallsBehind|KafkaCertificateExpires|KafkaChangeNotApplied";
+      "KafkaGroupFallsBehind|KafkaCertificateExpires|KafkaChangeNotApplied|KafkaUsageNotMonitored";
 
   private static final String PROMETHEUS_CONFIG = """
       global: {scrape_interval: 2s, evaluation_interval: 2s}

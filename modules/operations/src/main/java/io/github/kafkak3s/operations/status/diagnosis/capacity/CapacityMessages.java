@@ -10,7 +10,7 @@ final class CapacityMessages {
   private static final String CLOSE_CLIENTS =
       "restart that application to release its connections, and make it reuse or close its Kafka clients";
   private static final String SHARED_ADDRESS =
-      "clients behind Traefik or a node port share an address. To allow more connections, see docs/sizing.md";
+      "clients behind Traefik or a node port share an address. To allow more connections, see docs/faulty-clients.md";
 
   private CapacityMessages() {}
 

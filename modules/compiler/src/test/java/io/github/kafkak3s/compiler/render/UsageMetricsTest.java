@@ -1,0 +1,63 @@
+package io.github.kafkak3s.compiler.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UsageMetricsTest {
+  private static Map<String, Object> render(String metrics, String file) {
+    Cluster cluster = Clusters.minimalCluster("{spec: {metrics: " + metrics + "}}");
+    return PatchApplierTest.treeOfFile(Renderer.render(cluster, List.of(), new Findings()), file);
+  }
+
+  @Test
+  void alertsOpenAndScrapeThePortWithoutRestartingKafka() {
+    assertEquals(
+        render("{}", "kafka-statefulset.yaml"), render("{alerts: true}", "kafka-statefulset.yaml"));
+    assertFalse(render("{}", "kafka-networkpolicy.yaml").toString().contains("9309"));
+    assertTrue(render("{alerts: true}", "kafka-networkpolicy.yaml").toString().contains("9309"));
+    assertEquals(
+        UsagePort.NAME,
+        Trees.valueAt(
+            render("{alerts: true}", "kafka-podmonitor.yaml"),
+            "spec",
+            "podMetricsEndpoints",
+            0,
+            "port"));
+  }
+
+  @Test
+  void avoidsPortThatIsInUse() {
+    assertTrue(
+        render("{jmxPort: 9309}", "kafka-statefulset.yaml").toString().contains("USAGE_PORT=9310"));
+  }
+
+  @Test
+  @Requires(Requirement.PROMTOOL)
+  void alertsFireBeforeHeapOrDiskIsFull(@TempDir Path directory) throws Exception {
+    Object rules = render("{alerts: true}", "kafka-prometheusrule.yaml").get("spec");
+    Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules));
+    Path test = Files.copy(
+        CaseFiles.groupDirectory("metrics").resolve("usage-alerts-test.yaml"),
+        directory.resolve("test.yaml"));
+    Process promtool = new ProcessBuilder("promtool", "test", "rules", test.toString())
+        .redirectErrorStream(true)
+        .start();
+    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, promtool.waitFor(), output);
+  }
+}
