@@ -179,6 +179,8 @@ final class NodeProperties {
     if (client.containsKey("ssl.truststore.certificates")) {
       client.remove("ssl.truststore.location");
     }
+    // MountedCertificate needs those locations, so clients use the default factory, as in a pod.
+    client.remove("ssl.engine.factory.class");
     return client;
   }
 
