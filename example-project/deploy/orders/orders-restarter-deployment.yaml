@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=e55df025b4
+            - orders=afbca4792e
           resources:
             requests:
               cpu: 20m

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: e55df025b4
+    kafka-k3s/rollout: afbca4792e
     kafka-k3s/defaults: "10"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -131,6 +131,7 @@ spec:
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
             - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
             - CLASSPATH=/etc/kafka-k3s/node.jar
+            - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties
@@ -151,6 +152,9 @@ spec:
               protocol: TCP
             - name: controller-tls
               containerPort: 9096
+              protocol: TCP
+            - name: kafka-k3s-usage
+              containerPort: 9309
               protocol: TCP
           resources:
             requests:

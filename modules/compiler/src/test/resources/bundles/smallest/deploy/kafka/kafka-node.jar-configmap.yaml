@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 822e3e01f722a7d555dd030cd65991882dec9cf5d6ffaf5793ac0781c3c5c8a4
+    kafka-k3s/jar-sha256: 36c9880e2572dd2c81703b454a7ac779a3458b41ad9d9b8704b4f8722f535f6d
     kafka-k3s/program-version: "7"
 binaryData:
   node.jar: BASE64

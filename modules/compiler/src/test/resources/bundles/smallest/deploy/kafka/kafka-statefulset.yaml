@@ -125,6 +125,7 @@ spec:
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
             - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
+            - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties
@@ -142,6 +143,9 @@ spec:
               protocol: TCP
             - name: controller
               containerPort: 9093
+              protocol: TCP
+            - name: kafka-k3s-usage
+              containerPort: 9309
               protocol: TCP
           resources:
             requests:
