@@ -1,5 +1,7 @@
 package io.github.kafkak3s.access;
 
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.access.AccessSequence.Event;
 import io.github.kafkak3s.loopback.BrokerJvm;
 import java.nio.file.Files;
@@ -12,13 +14,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Checks that no commit, revert, pause or new password gives access that its plan does not list.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per cluster")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class AccessSequencesTest {
   private static final int EVENTS = 12;

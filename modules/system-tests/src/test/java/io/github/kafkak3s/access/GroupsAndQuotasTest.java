@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BrokerJvm;
 import java.nio.file.Files;
@@ -23,11 +25,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Deploys group settings and default quotas to a broker, and observes them with clients. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per cluster")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 class GroupsAndQuotasTest {
   private static final String KAFKA_YAML = """

@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -47,10 +46,6 @@ final class PlaintextCluster {
   PlaintextCluster(String release) throws IOException, LocalException {
     nodes = BareNodes.of(release);
     admin = Admin.create(Map.of("bootstrap.servers", addressOf(0)));
-  }
-
-  static void awaitUntil(String description, Callable<Boolean> condition) {
-    Polling.until(description, condition);
   }
 
   BareNodes nodes() {

@@ -1,10 +1,12 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
@@ -33,14 +35,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Drains and removes broker 1 of a cluster with two brokers, one round of the mover at a time. The
  * tests run in order, and each continues from the state that the previous test has left.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
+@Requires(Requirement.LINUX)
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicaMoverTest {
@@ -83,7 +83,7 @@ class ReplicaMoverTest {
       fill(topic);
     }
     ReplicaMover mover = moverFor(new RecordedLog(), "drain 1", SLOW_THROTTLE_LINE);
-    awaitUntil("all partitions are being copied", () -> {
+    Polling.until("all partitions are being copied", () -> {
       mover.runRound(admin);
       return runningReassignments() == TOPICS.size();
     });
@@ -112,7 +112,7 @@ class ReplicaMoverTest {
     leavingBroker.stop();
     cluster.awaitBrokers(0);
     ReplicaMover mover = moverFor(output, "drain 1", SLOW_THROTTLE_LINE);
-    awaitUntil("the mover reports the missing leaders", () -> {
+    Polling.until("the mover reports the missing leaders", () -> {
       assertEquals(Progress.BUSY, mover.runRound(admin));
       return output
           .lines()
@@ -180,7 +180,7 @@ class ReplicaMoverTest {
   }
 
   private static void runUntilSettled(ReplicaMover mover, Admin client) throws Exception {
-    awaitUntil("the mover has settled", () -> mover.runRound(client) == Progress.SETTLED);
+    Polling.until("the mover has settled", () -> mover.runRound(client) == Progress.SETTLED);
   }
 
   private static int runningReassignments() throws Exception {

@@ -1,11 +1,11 @@
 package io.github.kafkak3s.provision;
 
-import static io.github.kafkak3s.provision.PlaintextCluster.awaitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.access.ManualChanges;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.UserClient;
@@ -160,7 +160,7 @@ final class WatchCases {
     admin.deleteAcls(List.of(declared.get(0).toFilter())).all().get();
     deletePassword("drifting");
     admin.deleteTopics(List.of(TOPIC)).all().get();
-    awaitUntil("the ACL is back", () -> aclsOf("drifting").equals(declared));
+    Polling.until("the ACL is back", () -> aclsOf("drifting").equals(declared));
     pod.awaitItems();
     assertEquals(UserClient.SUCCESS, produce("drifting", "declared"));
   }
