@@ -36,9 +36,14 @@ public record ProbedAddress(String host, int port) {
       Pattern.compile("\\|\\||(?:^|\\s)!\\s|\\b(?:until|while)\\b|;\\s{0,9}(?:true|exit 0)\\s{0,9}$"
           + "|\\|\\s{0,9}(?:cat|cut|head|sed|sort|tail|tee|wc)\\b[^|;&\\n]{0,255}\\s{0,9}$");
 
+  /** Matches a script's first command if its failure ends the script, whatever follows. */
+  private static final Pattern DECISIVE_FIRST_COMMAND =
+      Pattern.compile("\\S{0,99}sh -c [^|;&!(`\\n]{1,255}\\|\\| exit [1-9];");
+
   /**
    * Returns a probe's command together with the scripts that it calls. Returns an empty string if
-   * the probe has no command, or if it can succeed even though a program in it fails.
+   * the probe has no command, or if it can succeed even though a program in it fails. In the latter
+   * case, a first command that must succeed is still returned.
    */
   public static String effectiveCommand(KafkaNode node, Probe probe) {
     StringBuilder command = new StringBuilder();
@@ -49,11 +54,11 @@ public record ProbedAddress(String host, int port) {
       }
     }
     String text = HOSTNAME_CALL.matcher(command).replaceAll("\\$HOSTNAME");
-    return IGNORES_FAILURE
-            .matcher(EXITS_ON_FAILURE.matcher(text).replaceAll(""))
-            .find()
-        ? ""
-        : text;
+    if (!IGNORES_FAILURE.matcher(EXITS_ON_FAILURE.matcher(text).replaceAll("")).find()) {
+      return text;
+    }
+    Matcher first = DECISIVE_FIRST_COMMAND.matcher(text);
+    return first.lookingAt() ? first.group() : "";
   }
 
   /**
