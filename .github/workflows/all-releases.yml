@@ -61,6 +61,38 @@ jobs:
           cache: maven
       - run: tools/matrix/run
 
+  quarkus:
+    name: Quarkus
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp verify -pl kafka-k3s-maven-plugin -am -DskipTests -Dinvoker.skip=false -Dinvoker.test=quarkus
+
+  wine:
+    name: Goals on a Windows JDK under Wine
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends wine wine64
+      - run: tools/platforms/wine "$RUNNER_TEMP/wine"
+
   sequences:
     name: Random sequences
     runs-on: ubuntu-24.04

@@ -32,6 +32,27 @@ jobs:
       # The end-to-end tests have their own jobs.
       - run: .ci/run --skip-e2e
 
+  platforms:
+    name: README commands and goals (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-15, windows-2025]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: tools/platforms/goals "$RUNNER_TEMP/goals"
+        shell: bash
+      - run: mvn -B -ntp verify
+
   end-to-end:
     name: End-to-end on K3s (${{ matrix.tests }})
     runs-on: ubuntu-24.04
