@@ -2,7 +2,7 @@ package io.github.kafkak3s.node;
 
 /**
  * Decides from periodic samples whether a JVM does little but collect garbage. That is the case if,
- * for a whole minute, the heap stays more than 90% full and collections take half of the time.
+ * for a whole minute, heap usage stays above 90% and collections take half of the time.
  *
  * <p>Slow collections alone are not enough, because a busy Kubernetes node causes them too. This
  * class allocates no memory, and is not thread-safe.
