@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Coverage;
 import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the format guard, {@link EmptyDisk}, with three controllers but without starting Kafka.
  * Other tests cover real brokers.
  */
+@Requires(Requirement.POSIX)
 class EmptyDiskTest {
   private static final int NODES = 3;
   private static final long TIMEOUT_SECONDS = 120;

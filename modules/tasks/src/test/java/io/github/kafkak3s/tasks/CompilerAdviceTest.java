@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,19 +29,19 @@ class CompilerAdviceTest {
 
   @TestFactory
   Stream<DynamicTest> suggestedDisruptionBudgetsCauseNoNewErrors() throws IOException {
-    Map<String, String> proposals = new LinkedHashMap<>();
+    List<DynamicTest> tests = new ArrayList<>();
     for (Path directory : CaseFiles.cases("bad-input")) {
-      Path expected = directory.resolve("expected.txt");
-      Matcher matcher = BUDGET.matcher(Files.readString(expected));
-      while (matcher.find()) {
-        proposals.put(directory + " " + matcher.group(), matcher.group());
-      }
+      BUDGET
+          .matcher(Files.readString(directory.resolve("expected.txt")))
+          .results()
+          .map(MatchResult::group)
+          .distinct()
+          .forEach(proposal -> tests.add(dynamicTest(
+              directory.getFileName() + " " + proposal,
+              () -> assertCausesNoNewErrors(directory, proposal))));
     }
-    assertFalse(proposals.isEmpty());
-    return proposals.entrySet().stream()
-        .map(each -> dynamicTest(
-            each.getKey(),
-            () -> assertCausesNoNewErrors(Path.of(each.getKey().split(" ")[0]), each.getValue())));
+    assertFalse(tests.isEmpty());
+    return tests.stream();
   }
 
   private static void assertCausesNoNewErrors(Path directory, String proposal) throws IOException {

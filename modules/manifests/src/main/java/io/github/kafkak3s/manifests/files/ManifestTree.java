@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
 import java.io.IOException;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -250,8 +251,9 @@ public final class ManifestTree {
    */
   private static Optional<Path> resolveDisplayName(Path directory, String name, String targetName) {
     try {
-      String way = Path.of(name).relativize(Path.of(targetName)).toString();
-      return Optional.of(directory.resolve(way).normalize());
+      FileSystem files = directory.getFileSystem();
+      Path relative = files.getPath(name).relativize(files.getPath(targetName));
+      return Optional.of(directory.resolve(relative).normalize());
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
