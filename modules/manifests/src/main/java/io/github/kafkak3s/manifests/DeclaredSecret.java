@@ -7,7 +7,7 @@ import java.util.Set;
  * A Secret that kafka.yaml declares, and that is created outside the bundle.
  *
  * @param namespaces the namespaces that have the Secret
- * @param user the entry of {@code users} whose credentials the Secret holds, if any
+ * @param user the entry of {@code spec.users} whose credentials the Secret holds, if any
  */
 public record DeclaredSecret(String name, Set<String> namespaces, Optional<String> user) {
   public DeclaredSecret {
