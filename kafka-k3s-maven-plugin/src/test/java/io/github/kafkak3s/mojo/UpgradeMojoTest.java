@@ -58,7 +58,7 @@ class UpgradeMojoTest extends GitProjectCases {
     }
     assertFalse(run(check).contains(warning));
     MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
-    assertContainsAll(run(upgrade), "max.connections.per.ip not set -> 450");
+    assertContainsAll(run(upgrade), "max.connections.per.ip not set -> 240");
     assertFalse(run(check).contains("this plugin has"));
     Map<String, String> upgraded = manifests();
     assertContainsAll(run(upgrade), "are up to date");

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Derives the default limits that keep a faulty client from filling a broker's heap. Connections
- * get a third of the heap, producer ids and pending requests a fifth each, and the log cleaner a
+ * get up to a third of the heap, producer ids and pending requests a fifth each, and the log cleaner a
  * sixteenth.
  *
  * @param config the user's config, whose values take precedence and which the limits must agree
@@ -38,6 +38,12 @@ record ClientLimits(
    */
   private static final Duration BASE_PRODUCER_EXPIRATION = Duration.ofMinutes(30);
 
+  /** Kafka's own data, its buffers and the producer ids need about this much of a small heap. */
+  private static final int RESERVED_HEAP_MIB = 176;
+
+  private static final long CONNECTIONS_PER_UNRESERVED_MIB = 10;
+  private static final long MIN_CONNECTIONS = 800;
+
   /** This share leaves room for other clients even if three pods leak connections. */
   private static final int PERCENT_PER_ADDRESS = 30;
 
@@ -63,16 +69,21 @@ record ClientLimits(
   private void limitConnections(Map<String, Long> limits) {
     long total = config.explicitValues().containsKey(MAX_CONNECTIONS)
         ? config.longValue(MAX_CONNECTIONS)
-        : Math.max(scaledToHeap(BASE_CONNECTIONS), sumOfExplicitListenerLimits());
+        : Math.max(connectionsForHeap(), sumOfExplicitListenerLimits());
     lowerDefault(MAX_CONNECTIONS, total, limits);
     // The limit per address also applies to other brokers, so it must never be tiny.
-    long perAddress = Math.max(total, BASE_CONNECTIONS) * PERCENT_PER_ADDRESS / 100;
+    long perAddress = Math.max(total, MIN_CONNECTIONS) * PERCENT_PER_ADDRESS / 100;
     lowerDefault("max.connections.per.ip", perAddress, limits);
     List<Listener> external = Listener.withPurpose(listeners, Listener.Purpose.EXTERNAL);
     for (Listener listener : external) {
       long share = total * PERCENT_FOR_EXTERNAL_LISTENERS / 100 / external.size();
       limits.put(maxConnectionsOf(listener), Math.max(1, Math.min(share, Integer.MAX_VALUE)));
     }
+  }
+
+  private long connectionsForHeap() {
+    long besideReserve = (heapMebibytes - RESERVED_HEAP_MIB) * CONNECTIONS_PER_UNRESERVED_MIB;
+    return Math.max(MIN_CONNECTIONS, Math.min(besideReserve, scaledToHeap(BASE_CONNECTIONS)));
   }
 
   /** The default total must not undercut the limits that the user has given the listeners. */

@@ -12,12 +12,14 @@ class ClientLimitsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       config: {}                                            | max.connections | 3000
-      nodePools: {kafka: {heap: 256m}}                      | max.connections | 1500
+      nodePools: {kafka: {heap: 256m}}                      | max.connections | 800
+      nodePools: {kafka: {heap: 200m}}                      | max.connections | 800
+      nodePools: {kafka: {heap: 384m}}                      | max.connections | 2080
       nodePools: {kafka: {config: {max.connections: 7}}}    | max.connections | 7
       config: {listener.name.client.max.connections: 5000}  | max.connections | 5000
       config: {}                                            | max.connections.per.ip | 900
       config: {max.connections: 10000}                      | max.connections.per.ip | 3000
-      config: {max.connections: 2}                          | max.connections.per.ip | 450
+      config: {max.connections: 2}                          | max.connections.per.ip | 240
       config: {max.connections.per.ip: 2000}                | max.connections.per.ip | 2000
       EXPOSED                                               | listener.name.out.max.connections | 1800
       EXPOSED, config: {listener.name.out.max.connections: 9} | listener.name.out.max.connections | 9
