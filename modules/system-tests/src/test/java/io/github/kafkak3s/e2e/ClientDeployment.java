@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A Deployment that runs {@link ClientProgram} and mounts a user's Secret as described in
@@ -33,11 +35,11 @@ final class ClientDeployment {
               - name: client
                 image: docker.io/apache/kafka:%3$s
                 command: [/opt/kafka/bin/kafka-run-class.sh, %4$s]
-                args: [/etc/kafka-client/client.properties]
+                args: [/etc/kafka-client/client.properties, %7$s]
                 env:
                   - {name: CLASSPATH, value: /program}
                   - {name: LOG_DIR, value: /tmp}
-                  - {name: KAFKA_HEAP_OPTS, value: -Xmx128m}
+                  - {name: KAFKA_HEAP_OPTS, value: -Xmx1g -Xms32m}
                   - {name: KAFKA_JMX_OPTS, value: -Djava.awt.headless=true}
                   - name: KAFKA_JVM_PERFORMANCE_OPTS
                     value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
@@ -70,20 +72,28 @@ final class ClientDeployment {
     return start(project, namespace, name, secret, ClientProgram.class);
   }
 
-  /** Starts another program, which must consist of one class file. */
+  /**
+   * Starts another program, which must consist of one class file.
+   *
+   * @param arguments the arguments that follow the path of client.properties
+   */
   static ClientDeployment start(
       TestProject project,
       TestNamespace namespace,
       String name,
       String secret,
-      Class<?> mainClass) {
+      Class<?> mainClass,
+      String... arguments) {
     String type = mainClass.getName();
     String path = type.replace('.', '/') + ".class";
     try (InputStream bytes = ClientProgram.class.getResourceAsStream("/" + path)) {
       String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
+      String quoted =
+          Stream.of(arguments).map(each -> "'" + each + "'").collect(Collectors.joining(", "));
       project.write(
           name + ".yaml",
-          MANIFESTS.formatted(name, program, TestCluster.KAFKA_VERSION, type, path, secret));
+          MANIFESTS.formatted(
+              name, program, TestCluster.KAFKA_VERSION, type, path, secret, quoted));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -120,7 +130,8 @@ final class ClientDeployment {
     namespace.kubectl("delete", "-f", name + ".yaml");
   }
 
-  private String exec(String line) {
+  /** Runs a shell command in the client's container, and returns its standard output. */
+  String exec(String line) {
     return namespace.exec("deployment/" + name, "client", line);
   }
 }

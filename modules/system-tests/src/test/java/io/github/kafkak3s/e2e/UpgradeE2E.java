@@ -45,7 +45,7 @@ class UpgradeE2E {
   @Order(30)
   void upgradesKafkaWithRollingRestart() {
     testCluster.runScenario(
-        "Kafka 4.2 to 4.3, and defaults 7 to 9", ExpectedRestarts.rolling(), () -> {
+        "Kafka 4.2 to 4.3, and defaults 7 to 10", ExpectedRestarts.rolling(), () -> {
           testCluster
               .project()
               .replaceInKafkaYaml("version: 4.2.2", "version: " + TestCluster.KAFKA_VERSION);

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -28,12 +29,8 @@ final class CorrectClient implements AutoCloseable {
 
   CorrectClient(Properties config) {
     this.config = config;
-    this.producer = createProducer(config);
+    this.producer = new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer());
     new Thread(writer, "correct-client").start();
-  }
-
-  static KafkaProducer<Integer, Integer> createProducer(Properties config) {
-    return new KafkaProducer<>(config, new IntegerSerializer(), new IntegerSerializer());
   }
 
   private int writeUntilStopped() throws Exception {
@@ -56,7 +53,7 @@ final class CorrectClient implements AutoCloseable {
    * Stops after the current write, and returns the number of records. Fails if any write has
    * failed.
    */
-  int stop() throws Exception {
+  private int stop() throws Exception {
     isStopped = true;
     return writer.get();
   }
@@ -64,6 +61,7 @@ final class CorrectClient implements AutoCloseable {
   /** Stops, and asserts that a new consumer reads each record once. */
   void assertEveryRecordIsStored() throws Exception {
     List<Integer> written = IntStream.range(0, stop()).boxed().toList();
+    assertFalse(written.isEmpty());
     List<Integer> read = new ArrayList<>();
     try (KafkaConsumer<Integer, Integer> consumer =
         new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer())) {

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -30,6 +33,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -63,24 +68,25 @@ public final class FaultyClient {
   /** The topic that the program writes to. */
   public static final String TOPIC = "faulty";
 
-  public static final String RESULT_PREFIX = "served ";
-  public static final int LARGE_RECORD_BYTES = 900_000;
-
   /** The rate of new producers, which is 100 a second with time running 20 times as fast. */
   public static final int PRODUCERS_PER_SECOND = 2_000;
 
+  private static final String RESULT_PREFIX = "served ";
+  private static final int LARGE_RECORD_BYTES = 900_000;
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final int REQUESTS_IN_FLIGHT = 100;
   private static final long NO_PRODUCER_ID = -1;
 
   private final String sourceAddress;
   private final Admin admin;
-  private final Node leader;
   private final SSLSocketFactory tls;
   private final Map<String, ?> credentials;
   private final List<Socket> leaked = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger served = new AtomicInteger();
   private volatile byte[] saltedPassword;
+  private Node leader;
+  private List<Integer> partitionsOfLeader;
+  private long nextProducerId = System.currentTimeMillis() << 20;
 
   private FaultyClient(Properties client, String sourceAddress) throws Exception {
     this.sourceAddress = sourceAddress;
@@ -92,14 +98,17 @@ public final class FaultyClient {
     credentials =
         JaasContext.loadClientContext(config).configurationEntries().get(0).getOptions();
     admin = Admin.create(client);
-    leader = admin
-        .describeTopics(List.of(TOPIC))
-        .allTopicNames()
-        .get()
-        .get(TOPIC)
-        .partitions()
-        .get(0)
-        .leader();
+    findLeader();
+  }
+
+  private void findLeader() throws ExecutionException, InterruptedException {
+    List<TopicPartitionInfo> partitions =
+        admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions();
+    leader = partitions.get(0).leader();
+    partitionsOfLeader = partitions.stream()
+        .filter(partition -> leader.equals(partition.leader()))
+        .map(TopicPartitionInfo::partition)
+        .toList();
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -108,7 +117,8 @@ public final class FaultyClient {
     try {
       switch (arguments[2]) {
         case "connections" -> client.leakConnections(count);
-        case "producers" -> client.useNewProducerPerRecord(count);
+        case "producers" -> client.useNewProducerPerRecord(count, PRODUCERS_PER_SECOND);
+        case "producers-unthrottled" -> client.useNewProducerPerRecord(count, Integer.MAX_VALUE);
         case "groups" -> client.useNewGroupPerRequest(count);
         case "logins" -> client.retryWrongPassword(count);
         case "burst" -> client.sendLargeRecordsAtOnce(count);
@@ -123,6 +133,14 @@ public final class FaultyClient {
     for (Socket socket : client.leaked) {
       socket.close();
     }
+  }
+
+  /** Returns the number of served repetitions in the program's output, if it has finished. */
+  public static Optional<Integer> findResult(Stream<String> lines) {
+    return lines
+        .filter(line -> line.startsWith(RESULT_PREFIX))
+        .map(line -> Integer.parseInt(line.substring(RESULT_PREFIX.length())))
+        .findFirst();
   }
 
   /** Opens up to the given number of connections to each broker. */
@@ -140,21 +158,36 @@ public final class FaultyClient {
     runInParallel(tasks);
   }
 
-  /** Numbers the producers itself, which saves a connection and a request per record. */
-  private void useNewProducerPerRecord(int count) throws Exception {
+  /**
+   * Numbers the producers itself, which saves a connection and a request per record. If the broker
+   * leads several partitions, one request carries a record for each.
+   */
+  private void useNewProducerPerRecord(int count, int perSecond) throws Exception {
     long start = System.currentTimeMillis();
-    try (Socket socket = logIn(leader)) {
-      while (served.get() < count) {
-        for (int i = 0; i < REQUESTS_IN_FLIGHT; i++) {
-          long producerId = (start << 20) + served.get() + i;
-          socket.getOutputStream().write(produceRequest(producerId, 1));
+    while (served.get() < count) {
+      try (Socket socket = logIn(leader)) {
+        while (served.get() < count) {
+          sendRecordsOfNewProducers(socket, count);
+          long due = start + served.get() * 1_000L / perSecond;
+          TimeUnit.MILLISECONDS.sleep(due - System.currentTimeMillis());
         }
-        for (int i = 0; i < REQUESTS_IN_FLIGHT; i++) {
-          awaitAcknowledgement(socket);
-        }
-        long due = start + served.get() * 1_000L / PRODUCERS_PER_SECOND;
-        TimeUnit.MILLISECONDS.sleep(due - System.currentTimeMillis());
+      } catch (NotLeaderOrFollowerException e) {
+        findLeader();
       }
+    }
+  }
+
+  private void sendRecordsOfNewProducers(Socket socket, int total) throws IOException {
+    int sent = served.get();
+    for (int i = 0; i < REQUESTS_IN_FLIGHT && sent < total; i++) {
+      List<Integer> partitions =
+          partitionsOfLeader.subList(0, Math.min(partitionsOfLeader.size(), total - sent));
+      socket.getOutputStream().write(produceRequest(partitions, nextProducerId, 1));
+      nextProducerId += partitions.size();
+      sent += partitions.size();
+    }
+    while (served.get() < sent) {
+      awaitAcknowledgement(socket);
     }
   }
 
@@ -188,7 +221,7 @@ public final class FaultyClient {
   }
 
   private void sendLargeRecordsAtOnce(int producers) throws Exception {
-    byte[] request = produceRequest(NO_PRODUCER_ID, LARGE_RECORD_BYTES);
+    byte[] request = produceRequest(List.of(0), NO_PRODUCER_ID, LARGE_RECORD_BYTES);
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < producers; i++) {
       Socket socket = logIn(leader);
@@ -204,7 +237,7 @@ public final class FaultyClient {
   }
 
   private void sendLargeRecordsInTurn(int count) throws Exception {
-    byte[] request = produceRequest(NO_PRODUCER_ID, LARGE_RECORD_BYTES);
+    byte[] request = produceRequest(List.of(0), NO_PRODUCER_ID, LARGE_RECORD_BYTES);
     try (Socket socket = logIn(leader)) {
       for (int i = 0; i < count; i++) {
         socket.getOutputStream().write(request);
@@ -274,10 +307,13 @@ public final class FaultyClient {
   private void awaitAcknowledgement(Socket socket) throws IOException {
     RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, (short) 3, "", 0);
     Map<Errors, Integer> errors = readResponse(socket, header).errorCounts();
-    if (!errors.containsKey(Errors.NONE)) {
+    if (errors.containsKey(Errors.NOT_LEADER_OR_FOLLOWER)) {
+      throw new NotLeaderOrFollowerException();
+    }
+    if (!errors.keySet().equals(Set.of(Errors.NONE))) {
       throw new IOException(errors.toString());
     }
-    served.incrementAndGet();
+    served.addAndGet(errors.get(Errors.NONE));
   }
 
   private static AbstractResponse readResponse(Socket socket, RequestHeader header)
@@ -287,16 +323,21 @@ public final class FaultyClient {
   }
 
   /**
-   * Encodes version 3 of a Produce request for partition 0. Kafka's classes for records cannot be
-   * used, because their package differs between releases.
+   * Encodes version 3 of a Produce request, with the next producer id for each partition. Kafka's
+   * classes for records cannot be used, because their package differs between releases.
    */
-  private static byte[] produceRequest(long producerId, int valueBytes) {
-    ByteBuffer request = ByteBuffer.allocate(valueBytes + 200);
-    request.putShort(ApiKeys.PRODUCE.id).putShort((short) 3).putInt(0).putShort((short)
-        0); // header
+  private static byte[] produceRequest(
+      List<Integer> partitions, long firstProducerId, int valueBytes) {
+    ByteBuffer request = ByteBuffer.allocate(partitions.size() * (valueBytes + 200));
+    // The request header has no correlation id and no client id.
+    request.putShort(ApiKeys.PRODUCE.id).putShort((short) 3).putInt(0).putShort((short) 0);
     request.putShort((short) -1).putShort((short) 1).putInt(TIMEOUT_MILLIS); // no transaction, acks
     request.putInt(1).putShort((short) TOPIC.length()).put(TOPIC.getBytes(UTF_8));
-    request.putInt(1).putInt(0).put(withLength(batchOfOneRecord(producerId, valueBytes)));
+    request.putInt(partitions.size());
+    for (int i = 0; i < partitions.size(); i++) {
+      request.putInt(partitions.get(i));
+      request.put(withLength(batchOfOneRecord(firstProducerId + i, valueBytes)));
+    }
     return withLength(request.flip());
   }
 

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.overload;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.PropertiesLines;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
@@ -13,7 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -21,8 +23,12 @@ import org.apache.kafka.common.utils.Utils;
  * that keeps writing to it.
  */
 final class OverloadedBroker implements AutoCloseable {
-  /** Kafka's own defaults, which bundles before defaults version 10 use. */
-  static final String WITHOUT_LIMITS = "max.connections: 2147483647,"
+  /** Whether the broker behaves as before defaults version 10, for comparison. */
+  private static final boolean IS_UNPROTECTED =
+      Boolean.getBoolean("kafka-k3s.overload.unprotected");
+
+  /** Kafka's own defaults. */
+  private static final String WITHOUT_LIMITS = "max.connections: 2147483647,"
       + " max.connections.per.ip: 2147483647, producer.id.expiration.ms: 86400000,"
       + " log.cleaner.dedupe.buffer.size: 134217728, queued.max.request.bytes: -1,"
       + " connection.failed.authentication.delay.ms: 100, connections.max.reauth.ms: 0";
@@ -36,14 +42,17 @@ final class OverloadedBroker implements AutoCloseable {
       metadata: {name: kafka}
       spec:
         version: %s
-        nodePools: {kafka: {replicas: 1, storage: {size: 1Gi}, heap: 256m}}
+        nodePools: {kafka: {replicas: 1, storage: {size: 1Gi}, heap: 256m, jvmOptions: [%s]}}
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
         config: {%s}
-        topics: {correct: {partitions: 1}, faulty: {partitions: 1}}
-        users: {shop: {superUser: true}}
+        topics: {correct: {partitions: 1}, faulty: {partitions: 10}}
+        users:
+          shop: {superUser: true}
+          billing: {reads: [faulty], groups: [billing]}
       """;
 
+  private final String kafkaYaml;
   private final GeneratedCluster cluster;
   private final List<Process> faultyClients = new ArrayList<>();
   private final Locale formerLocale = Locale.getDefault(Locale.Category.FORMAT);
@@ -51,7 +60,10 @@ final class OverloadedBroker implements AutoCloseable {
 
   /** Prepares the broker, with the given entries of {@code spec.config}. */
   OverloadedBroker(String release, String config) throws Exception {
-    cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release, config));
+    kafkaYaml = IS_UNPROTECTED
+        ? KAFKA_YAML.formatted(release, "-XX:-ExitOnOutOfMemoryError", WITHOUT_LIMITS)
+        : KAFKA_YAML.formatted(release, "", config);
+    cluster = GeneratedCluster.of(release, kafkaYaml);
   }
 
   /** Starts the broker and the correct client. */
@@ -83,37 +95,37 @@ final class OverloadedBroker implements AutoCloseable {
     return Long.toString(millis / TIME_SCALE);
   }
 
-  void startBroker() throws Exception {
+  private void startBroker() throws Exception {
     Path options = Files.writeString(
         cluster.machine().directory().resolve("jvm-options"),
         "-Xms256m -Xmx256m -XX:-UseSerialGC -XX:+UseG1GC " + node().agentJvmOption());
     GeneratedCluster.awaitReady(node().start("@" + options));
   }
 
-  BareNode node() {
+  private BareNode node() {
     return cluster.node("kafka-0");
   }
 
   /** Runs a {@link FaultyClient} at a new address, and returns how often the broker served it. */
   int runFaultyClient(String mistake, int count) throws IOException {
+    return runFaultyClientAs("shop", mistake, count);
+  }
+
+  /** Runs a faulty client as the super user "shop", or as "billing", which has only one group. */
+  int runFaultyClientAs(String user, String mistake, int count) throws IOException {
     String address = "127.0.0." + (2 + faultyClients.size());
     Path log = cluster.machine().directory().resolve("faulty.log");
     List<String> arguments =
-        List.of(clientConfig().toString(), address, mistake, Integer.toString(count));
+        List.of(clientConfig(user).toString(), address, mistake, Integer.toString(count));
     Process client =
         cluster.machine().startChild("-Xmx512m", FaultyClient.class.getName(), arguments, log);
     faultyClients.add(client);
-    String result = client
-        .inputReader()
-        .lines()
-        .filter(line -> line.startsWith(FaultyClient.RESULT_PREFIX))
-        .findFirst()
-        .orElse("");
-    assertFalse(result.isEmpty(), Files.readString(log));
+    Optional<Integer> served = FaultyClient.findResult(client.inputReader().lines());
+    assertTrue(served.isPresent(), Files.readString(log));
     System.out.printf(
-        "%s: %s of %s; the broker %s%n",
-        mistake, result, count, node().isRunning() ? "runs" : "has exited");
-    return Integer.parseInt(result.substring(FaultyClient.RESULT_PREFIX.length()));
+        "%s: served %s of %s; the broker %s%n",
+        mistake, served.get(), count, node().isRunning() ? "runs" : "has exited");
+    return served.get();
   }
 
   /**
@@ -121,28 +133,32 @@ final class OverloadedBroker implements AutoCloseable {
    * lost.
    */
   void assertUnharmed() throws Exception {
-    assertServesRunningClientAndProvisioner();
+    assertTrue(node().isRunning(), "the broker has exited");
+    cluster.runProvisioner();
     correctClient.assertEveryRecordIsStored();
   }
 
-  /** Runs the provisioner, and then stops the correct client. */
-  void assertServesRunningClientAndProvisioner() throws Exception {
-    assertTrue(node().isRunning(), "the broker has exited");
-    cluster.runProvisioner();
-    assertTrue(correctClient.stop() > 0);
-  }
-
-  void stopFaultyClients() {
-    faultyClients.forEach(client -> client.destroyForcibly().onExit().join());
+  /**
+   * Asserts that the provisioner creates a topic while no client can connect. It then kills the
+   * faulty clients, because the provisioner finishes only after it has verified the passwords.
+   */
+  void assertProvisionerCreatesTopicAndStopFaultyClients() throws Exception {
+    cluster.switchKafkaYaml(kafkaYaml.replace("topics: {", "topics: {late: {}, "));
+    FutureTask<String> provisioner = new FutureTask<>(cluster::runProvisioner);
+    new Thread(provisioner, "provisioner").start();
+    Polling.until(
+        "the topic exists", () -> Files.isDirectory(node().dataDirectory().resolve("late-0")));
+    faultyClients.forEach(Process::destroyForcibly);
+    provisioner.get();
   }
 
   Properties clientProperties() throws IOException {
-    return Utils.loadProps(clientConfig().toString());
+    return Utils.loadProps(clientConfig("shop").toString());
   }
 
-  private Path clientConfig() throws IOException {
+  private Path clientConfig(String user) throws IOException {
     return Files.writeString(
-        cluster.clientConfigFromSecret("kafka-user-shop"),
+        cluster.clientConfigFromSecret("kafka-user-" + user),
         "\nbootstrap.servers=" + clientAddress(),
         StandardOpenOption.APPEND);
   }

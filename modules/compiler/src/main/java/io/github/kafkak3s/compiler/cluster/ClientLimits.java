@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Derives the default limits that keep a faulty client from filling a broker's heap. Connections
- * get up to a third of the heap, producer ids and pending requests a fifth each, and the log cleaner a
- * sixteenth.
+ * get up to a third of the heap, producer ids and pending requests a fifth each, and the log
+ * cleaner a sixteenth.
  *
  * @param config the user's config, whose values take precedence and which the limits must agree
  *     with
