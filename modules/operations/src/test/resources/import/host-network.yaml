@@ -42,8 +42,8 @@ spec:
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 16777216.
-#>   - max.connections was 2147483647 and is now 1500.
-#>   - max.connections.per.ip was 2147483647 and is now 450.
+#>   - max.connections was 2147483647 and is now 800.
+#>   - max.connections.per.ip was 2147483647 and is now 240.
 #>   - producer.id.expiration.ms was 86400000 and is now 1800000.
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.

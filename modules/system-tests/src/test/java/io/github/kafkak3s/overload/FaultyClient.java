@@ -225,6 +225,8 @@ public final class FaultyClient {
     List<Callable<Void>> tasks = new ArrayList<>();
     for (int i = 0; i < producers; i++) {
       Socket socket = logIn(leader);
+      // The last request waits for all others.
+      socket.setSoTimeout(10 * TIMEOUT_MILLIS);
       tasks.add(() -> {
         try (socket) {
           socket.getOutputStream().write(request);
