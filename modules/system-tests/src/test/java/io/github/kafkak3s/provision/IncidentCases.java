@@ -71,6 +71,9 @@ final class IncidentCases {
         withEmptyMemory(
             "reports a hold whose topic is no longer declared", this::reportsAbandonedHold),
         withEmptyMemory("does not repeat a deletion after a revert", this::keepsReceipts),
+        withEmptyMemory("holds a reverted increase", this::holdsRevertedIncrease),
+        withEmptyMemory(
+            "holds a deletion that arrives with the upgrade", this::holdsDeletionWithoutMemory),
         withEmptyMemory("keeps emergency changes while paused", this::keepsEmergencyChanges),
         withEmptyMemory("takes over if its clock was behind", this::takesOverWithEarlierStart));
   }
@@ -165,6 +168,30 @@ final class IncidentCases {
 
     deploy("topic emptied absent guarded id=fedcba9876543210");
     assertFalse(admin.listTopics().names().get().contains("emptied"));
+  }
+
+  /** A revert generates the lower value without a request. */
+  private void holdsRevertedIncrease() throws Exception {
+    deployEarlier("topic raised retention.ms=70000000");
+    assertEquals(UserClient.SUCCESS, superUser.produce("raised", "one"));
+    deployEarlier("topic raised retention.ms=90000000");
+    pod.awaitItems();
+
+    deploy("topic raised retention.ms=70000000");
+
+    pod.awaitItems("raised keeps-less");
+    assertEquals(Map.of("retention.ms", "90000000"), overridesOf("raised"));
+  }
+
+  private void holdsDeletionWithoutMemory() throws Exception {
+    admin.createTopics(List.of(new NewTopic("bundled", 1, (short) 1))).all().get();
+    assertEquals(UserClient.SUCCESS, superUser.produce("bundled", "one"));
+
+    deploy("topic bundled absent guarded id=1111111111111111");
+    pod.awaitItems("bundled topic-reappeared");
+
+    deploy("topic bundled absent guarded id=2222222222222222");
+    assertFalse(admin.listTopics().names().get().contains("bundled"));
   }
 
   private void keepsEmergencyChanges() throws Exception {
