@@ -146,7 +146,7 @@ class PackageDependenciesTest {
           "org.apache.kafka..",
           "com.fasterxml.jackson..",
           "org.slf4j..", // SLF4J is allowed because Kafka's client library depends on it.
-          "com.sun.management..", // The JRE's module jdk.management, which Kafka uses too.
+          "com.sun.management..", // The JRE's module jdk.management.
           "java..",
           "javax..");
 
