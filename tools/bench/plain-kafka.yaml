@@ -1,4 +1,4 @@
-# The baseline of "tools/bench/capacity compare": Kafka's defaults, with the heap, TLS, replication and retention of a generated cluster.
+# The baseline of "tools/bench/capacity compare": Kafka's defaults, with the heap, security, replication and retention of a generated cluster.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
@@ -43,11 +43,17 @@ spec:
               inter.broker.listener.name=REPLICATION
               listeners=REPLICATION://:9094,CLIENT://:9095,CONTROLLER://:9096
               advertised.listeners=REPLICATION://$HOSTNAME.$domain:9094,CLIENT://$HOSTNAME.$domain:9095
-              listener.security.protocol.map=REPLICATION:SSL,CLIENT:SSL,CONTROLLER:SSL
+              listener.security.protocol.map=REPLICATION:SSL,CLIENT:SASL_SSL,CONTROLLER:SSL
               ssl.keystore.type=PEM
               ssl.keystore.location=/tmp/keystore.pem
               ssl.truststore.type=PEM
               ssl.truststore.location=/tls/ca.crt
+              listener.name.replication.ssl.client.auth=required
+              listener.name.controller.ssl.client.auth=required
+              listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512
+              listener.name.client.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
+              authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+              super.users=User:CN=kafka;User:bench
               log.dirs=/data/kraft
               log.retention.bytes=268435456
               log.segment.bytes=134217728
@@ -57,11 +63,13 @@ spec:
               min.insync.replicas=2
               initial.broker.registration.timeout.ms=600000
               EOF
-              /opt/kafka/bin/kafka-storage.sh format -g -t q3mBf0RzTkSVh7nXw2LdYA -c /tmp/server.properties
+              /opt/kafka/bin/kafka-storage.sh format -g -t q3mBf0RzTkSVh7nXw2LdYA -c /tmp/server.properties \
+                --add-scram "SCRAM-SHA-512=[name=bench,password=$PASSWORD]"
               exec /opt/kafka/bin/kafka-server-start.sh /tmp/server.properties
           env:
             - {name: KAFKA_HEAP_OPTS, value: -Xms512m -Xmx512m}
             - {name: LOG_DIR, value: /tmp/logs}
+            - {name: PASSWORD, valueFrom: {secretKeyRef: {name: kafka-user-bench, key: password}}}
           resources: {requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}
           readinessProbe: {tcpSocket: {port: 9095}, periodSeconds: 5}
           volumeMounts: [{name: tls, mountPath: /tls}, {name: data, mountPath: /data}]
