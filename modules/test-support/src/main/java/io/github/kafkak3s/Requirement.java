@@ -18,6 +18,7 @@ public enum Requirement {
   LINUX(optional("needs Linux", OS.LINUX::isCurrentOs)),
   /** A POSIX shell, file permissions or symbolic links. */
   POSIX(optional("needs Linux or macOS", () -> !OS.WINDOWS.isCurrentOs())),
+  TMPFS(optional("needs the privilege to mount a tmpfs", Tmpfs::canMount)),
   BASH(program("bash")),
   BUSYBOX(program("busybox")),
   CHROMIUM(program("chromium")),

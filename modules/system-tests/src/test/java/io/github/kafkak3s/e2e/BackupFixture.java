@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.kafkak3s.backup.BackupWorkload;
 import io.github.kafkak3s.backup.RestoreAudit;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.function.Executable;
 
@@ -260,18 +257,15 @@ final class BackupFixture {
   private String startWorkload(String command, List<String> topics) {
     pods++;
     String name = command + "-" + pods;
-    String type = BackupWorkload.class.getName();
-    String path = type.replace('.', '/') + ".class";
-    try (InputStream bytes = BackupWorkload.class.getResourceAsStream("/" + path)) {
-      String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
-      String arguments = command + ", " + String.join(", ", topics);
-      project()
-          .write(
-              name + ".yaml",
-              WORKLOAD.formatted(name, program, TestCluster.KAFKA_VERSION, type, path, arguments));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ClassFile program = ClassFile.of(BackupWorkload.class);
+    String manifests = WORKLOAD.formatted(
+        name,
+        program.base64(),
+        TestCluster.KAFKA_VERSION,
+        program.className(),
+        program.path(),
+        command + ", " + String.join(", ", topics));
+    project().write(name + ".yaml", manifests);
     namespace().kubectl("create", "-f", name + ".yaml");
     return name;
   }

@@ -1,9 +1,5 @@
 package io.github.kafkak3s.e2e;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Base64;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,19 +80,16 @@ final class ClientDeployment {
       String secret,
       Class<?> mainClass,
       String... arguments) {
-    String type = mainClass.getName();
-    String path = type.replace('.', '/') + ".class";
-    try (InputStream bytes = ClientProgram.class.getResourceAsStream("/" + path)) {
-      String program = Base64.getEncoder().encodeToString(bytes.readAllBytes());
-      String quoted =
-          Stream.of(arguments).map(each -> "'" + each + "'").collect(Collectors.joining(", "));
-      project.write(
-          name + ".yaml",
-          MANIFESTS.formatted(
-              name, program, TestCluster.KAFKA_VERSION, type, path, secret, quoted));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ClassFile program = ClassFile.of(mainClass);
+    String manifests = MANIFESTS.formatted(
+        name,
+        program.base64(),
+        TestCluster.KAFKA_VERSION,
+        program.className(),
+        program.path(),
+        secret,
+        Stream.of(arguments).map(each -> "'" + each + "'").collect(Collectors.joining(", ")));
+    project.write(name + ".yaml", manifests);
     namespace.kubectl("create", "-f", name + ".yaml");
     return new ClientDeployment(namespace, name);
   }

@@ -3,12 +3,12 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.Tmpfs;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
@@ -17,19 +17,14 @@ import io.github.kafkak3s.loopback.LoopbackKubectl;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Fills the disks of three brokers until none of them runs, and then follows the runbook. Each disk
- * is a small tmpfs, so the test runs only as root.
- */
-@Requires(Requirement.LINUX)
+/** Fills the disks of three brokers until none of them runs, and then follows the runbook. */
+@Requires({Requirement.LINUX, Requirement.TMPFS})
 @Tag("all-releases")
 class FullDisksAllReleasesTest {
   private static final String KAFKA_YAML = """
@@ -57,27 +52,13 @@ class FullDisksAllReleasesTest {
   @Reproduces("KK6002")
   void warnsFirstAndRecoversByTheRunbook(String release) throws Exception {
     LoopbackKubectl.assumeToolsAvailable(release);
-    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release))) {
-      LoopbackKubectl shell = cluster.kubectl();
-      List<Path> mounted = new ArrayList<>();
-      try {
-        for (String pod : cluster.nodesByPodName().keySet()) {
-          Path volume = Files.createDirectories(cluster.volumeDirectory(pod));
-          BareNode.ProcessResult mount =
-              shell.tryRun("mount -t tmpfs -o size=48m kafka '" + volume + "'");
-          assumeTrue(mount.exitCode() == 0, mount::output);
-          mounted.add(volume);
-        }
-        fillDisks(cluster);
-        followRunbook(cluster, shell);
-      } finally {
-        cluster.nodesByPodName().values().stream()
-            .filter(BareNode::isRunning)
-            .forEach(BareNode::kill);
-        for (Path volume : mounted) {
-          shell.run("umount -l '" + volume + "'");
-        }
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
+        Tmpfs disks = new Tmpfs()) {
+      for (String pod : cluster.nodesByPodName().keySet()) {
+        disks.mount(cluster.volumeDirectory(pod), 48);
       }
+      fillDisks(cluster);
+      followRunbook(cluster, cluster.kubectl());
     }
   }
 
