@@ -272,7 +272,10 @@ final class BackupCluster implements AutoCloseable {
     command.add(mainClass);
     command.addAll(arguments);
     Path log = directory.resolve("output.log");
+    // Every container has a PATH. restic needs it to run echo when it saves a marker.
     Map<String, String> environment = Map.of(
+        "PATH",
+        System.getenv("PATH"),
         "RESTIC_PASSWORD",
         password,
         "RESTIC_CACHE_DIR",
