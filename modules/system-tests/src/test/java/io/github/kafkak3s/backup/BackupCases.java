@@ -182,6 +182,8 @@ final class BackupCases {
     String log = startRestore("all").awaitExit(0);
     assertFalse(log.contains("backups of different times"), log);
     assertFalse(log.contains("older than retention.ms"), log);
+    // A restore that cannot save its marker only warns.
+    assertContains("restored=all", cluster.restic("snapshots", "--json"));
     RestoreAudit audit = auditRestoredTopics(TOPICS);
     System.out.println("Kafka " + release + ": " + audit);
     assertTrue(audit.abortedRecords() > 0, audit::toString);
