@@ -25,7 +25,7 @@ jobs:
     name: Kafka ${{ matrix.release }}
     needs: releases
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
