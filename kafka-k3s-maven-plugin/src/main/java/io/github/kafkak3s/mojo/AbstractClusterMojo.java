@@ -1,6 +1,6 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.io.File;
@@ -41,24 +41,24 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
   final void forEachKafkaYaml(
-      String goal, boolean isSkipped, File outputDirectory, GoalAction<CompileStep> work)
+      String goal, boolean isSkipped, File outputDirectory, GoalAction<Project> work)
       throws TaskExecutionException, TaskFailureException {
     forEachModule(goal, isSkipped, module -> {
-      CompileStep step = createCompileStep(module, outputDirectory);
-      if (!step.belongsToOtherModule()) {
-        work.runOn(step);
+      Project project = createProject(module, outputDirectory);
+      if (!project.belongsToOtherModule()) {
+        work.runOn(project);
       }
     });
   }
 
   /**
-   * Creates the compile step for a module.
+   * Locates a module's kafka.yaml and output directory.
    *
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
-  final CompileStep createCompileStep(MavenModule module, File outputDirectory) {
+  final Project createProject(MavenModule module, File outputDirectory) {
     warnAboutMissingRootMarker(module);
-    return new CompileStep(module, file, outputDirectory, environment());
+    return new Project(module, file, outputDirectory, environment());
   }
 
   /**

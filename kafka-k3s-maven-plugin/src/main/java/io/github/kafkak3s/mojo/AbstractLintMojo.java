@@ -1,6 +1,6 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.LintInput;
+import io.github.kafkak3s.tasks.lint.LintInput;
 import java.io.File;
 import org.apache.maven.plugins.annotations.Parameter;
 

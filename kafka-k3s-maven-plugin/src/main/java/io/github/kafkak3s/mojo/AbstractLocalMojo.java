@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
 import io.github.kafkak3s.tasks.KafkaJarsProvider;
-import io.github.kafkak3s.tasks.StartTask;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.local.StartTask;
 import java.io.File;
 import java.util.List;
 import javax.inject.Inject;

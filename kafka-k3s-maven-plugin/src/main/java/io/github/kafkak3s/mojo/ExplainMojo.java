@@ -1,10 +1,10 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.CompileStep;
-import io.github.kafkak3s.tasks.ExplainTask;
-import io.github.kafkak3s.tasks.SchemaTask;
+import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.explain.ExplainTask;
+import io.github.kafkak3s.tasks.explain.SchemaTask;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,31 +64,31 @@ public final class ExplainMojo extends AbstractClusterMojo {
       new SchemaTask(module(), schema).run();
       return;
     }
-    new ExplainTask(module(), environment(), pod, this::stepsPerCluster).run(rule, page);
+    new ExplainTask(module(), environment(), pod, this::projectPerCluster).run(rule, page);
   }
 
   /** Returns a step for each kafka.yaml that {@code generate} would compile. */
-  private List<CompileStep> stepsPerCluster() {
-    List<CompileStep> steps = new ArrayList<>();
+  private List<Project> projectPerCluster() {
+    List<Project> projects = new ArrayList<>();
     for (ModuleInvocation call : ModuleInvocation.expandPerModule(module())) {
-      CompileStep step = stepOf(call);
-      if ((module().isOnlyModule() || step.findOwningModule().isEmpty())
-          && steps.stream()
-              .noneMatch(other -> other.file().equals(step.file())
-                  && other.outputDirectory().equals(step.outputDirectory()))) {
-        steps.add(step);
+      Project project = projectOf(call);
+      if ((module().isOnlyModule() || project.findOwningModule().isEmpty())
+          && projects.stream()
+              .noneMatch(other -> other.file().equals(project.file())
+                  && other.outputDirectory().equals(project.outputDirectory()))) {
+        projects.add(project);
       }
     }
-    return steps;
+    return projects;
   }
 
-  private CompileStep stepOf(ModuleInvocation call) {
+  private Project projectOf(ModuleInvocation call) {
     if (call.isCurrentInvocation(module())) {
-      return new CompileStep(module(), file, outputDirectory, null);
+      return new Project(module(), file, outputDirectory, null);
     }
     MavenModule module = module().forProject(call.project());
     PomConfiguration pom = module.pom();
-    return new CompileStep(
+    return new Project(
         module,
         call.kafkaYaml(module).toFile(),
         pom.outputDirectoryOf(call.executionId()).toFile(),

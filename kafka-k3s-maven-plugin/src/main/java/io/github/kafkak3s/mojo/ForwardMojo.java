@@ -1,9 +1,9 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.ForwardTask;
 import io.github.kafkak3s.tasks.KafkaJarsProvider;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.live.ForwardTask;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -50,7 +50,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
   private void forwardPorts() throws TaskExecutionException, TaskFailureException {
     if (!isSkipped("forward", "forward", skipForward)) {
       KafkaJarsProvider jars = KafkaJarsResolver.provider(repositorySystem, module(), file, null);
-      new ForwardTask(jars, context, user, forwardPort).run(createCompileStep(module(), null));
+      new ForwardTask(jars, context, user, forwardPort).run(createProject(module(), null));
     }
   }
 }

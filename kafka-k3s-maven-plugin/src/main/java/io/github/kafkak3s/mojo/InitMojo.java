@@ -1,9 +1,9 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.InitTask;
 import io.github.kafkak3s.tasks.KafkaYaml;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.init.InitTask;
 import java.io.File;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecution;

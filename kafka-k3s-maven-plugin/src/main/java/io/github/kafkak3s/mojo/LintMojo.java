@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.LintTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.lint.LintTask;
 import java.io.File;
 import java.util.Set;
 import org.apache.maven.plugins.annotations.LifecyclePhase;

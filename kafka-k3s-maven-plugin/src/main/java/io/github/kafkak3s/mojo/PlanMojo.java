@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.PlanTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.build.PlanTask;
 import java.io.File;
 import java.util.Map;
 import java.util.Set;

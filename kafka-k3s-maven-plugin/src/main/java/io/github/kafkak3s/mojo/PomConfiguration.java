@@ -1,7 +1,7 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.KafkaYaml;
+import io.github.kafkak3s.tasks.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -194,8 +194,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   Path outputDirectoryOf(String executionId) {
-    return resolvePathParameter(
-        executionId, "outputDirectory", CompileStep.DEFAULT_OUTPUT_DIRECTORY);
+    return resolvePathParameter(executionId, "outputDirectory", Project.DEFAULT_OUTPUT_DIRECTORY);
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.RehearseTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.local.RehearseTask;
 import java.io.File;
 import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Mojo;

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.RunTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.local.RunTask;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
@@ -29,6 +29,6 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module());
-    new RunTask(createStartTask(module()), createCompileStep(module(), null)).run(localReset);
+    new RunTask(createStartTask(module()), createProject(module(), null)).run(localReset);
   }
 }

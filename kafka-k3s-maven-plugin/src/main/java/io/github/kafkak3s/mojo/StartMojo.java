@@ -3,9 +3,10 @@ package io.github.kafkak3s.mojo;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.KafkaYaml;
-import io.github.kafkak3s.tasks.StartedCluster;
+import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.local.StartedCluster;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class StartMojo extends AbstractLocalMojo {
    */
   @Parameter(
       property = "kafka-k3s.outputDirectory",
-      defaultValue = CompileStep.DEFAULT_OUTPUT_DIRECTORY)
+      defaultValue = Project.DEFAULT_OUTPUT_DIRECTORY)
   private File outputDirectory;
 
   /**
@@ -87,8 +88,8 @@ public final class StartMojo extends AbstractLocalMojo {
     }
     rejectManifestsProperty(module);
     module.commandLine().warnAboutPomOverrides();
-    CompileStep step = createCompileStep(module, outputDirectory);
-    String subject = step.kafkaYamlDisplayPath()
+    Project project = createProject(module, outputDirectory);
+    String subject = project.kafkaYamlDisplayPath()
         + (environment() == null ? "" : ", environment " + environment())
         + (localNodes == null ? "" : ", as a single node")
         + (localPort == null ? "" : ", at port " + localPort);
@@ -99,6 +100,7 @@ public final class StartMojo extends AbstractLocalMojo {
       getLog().info("The brokers of " + subject + " are already running");
       return;
     }
+    CompileStep step = new CompileStep(project);
     Optional<Compilation> compilation = step.compileAndPrintFindings("start");
     if (compilation.isEmpty()) {
       reportClusterOfOtherExecution(module);

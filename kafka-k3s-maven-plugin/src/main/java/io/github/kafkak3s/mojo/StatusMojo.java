@@ -1,8 +1,8 @@
 package io.github.kafkak3s.mojo;
 
-import io.github.kafkak3s.tasks.StatusTask;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.live.StatusTask;
 import java.io.File;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;

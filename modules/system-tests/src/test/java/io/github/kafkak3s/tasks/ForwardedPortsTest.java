@@ -25,6 +25,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.forward.Forward;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.tasks.live.PortForwardProcess;
+import io.github.kafkak3s.tasks.secrets.LocalSecrets;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.ServerSocket;

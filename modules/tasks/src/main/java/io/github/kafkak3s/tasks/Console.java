@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints findings to the build log. */
-record Console(BuildModule module, FindingFormatter text) {
-  Console(BuildModule module) {
+public record Console(BuildModule module, FindingFormatter text) {
+  public Console(BuildModule module) {
     this(
         module,
         new FindingFormatter(
@@ -26,11 +26,12 @@ record Console(BuildModule module, FindingFormatter text) {
   }
 
   /** Reads a source file, given the file name used in source locations. */
-  static Optional<String> readSourceFile(ProjectPaths paths, String name, YamlLimits limits) {
+  public static Optional<String> readSourceFile(
+      ProjectPaths paths, String name, YamlLimits limits) {
     return YamlSource.read(paths.base().resolve(name), name, limits, new Findings());
   }
 
-  static void logAtSeverity(TaskLog log, Severity severity, String line) {
+  public static void logAtSeverity(TaskLog log, Severity severity, String line) {
     switch (severity) {
       case ERROR -> log.error(line);
       case WARNING -> log.warn(line);
@@ -42,12 +43,12 @@ record Console(BuildModule module, FindingFormatter text) {
    * Returns the raw standard output of the process, which must not be closed. Loggers add a prefix
    * to each line, and Maven 4 also adds one to {@code System.out}.
    */
-  static PrintStream stdout() {
+  public static PrintStream stdout() {
     return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
   }
 
   /** Returns a hint with the {@code explain} command for the most severe error or warning. */
-  static Optional<String> explainCommandHint(Stream<Finding> findings, BuildModule module) {
+  public static Optional<String> explainCommandHint(Stream<Finding> findings, BuildModule module) {
     return findings
         .filter(finding -> finding.severity() != Severity.INFO)
         .min(Comparator.comparing(Finding::severity))
@@ -60,7 +61,7 @@ record Console(BuildModule module, FindingFormatter text) {
    *
    * @param subject the file that the findings are about, relative to the project
    */
-  void failOnErrors(String subject, Findings findings) throws TaskFailureException {
+  public void failOnErrors(String subject, Findings findings) throws TaskFailureException {
     List<Finding> sorted = findings.sorted();
     for (Finding finding : sorted) {
       text.formatLines(module.qualifyCommands(finding), false)

@@ -12,22 +12,23 @@ import java.util.List;
 import java.util.Map;
 
 /** Reports clusters whose topics can outgrow their volumes. A notice never fails the build. */
-record DiskSpaceNotices(CompileStep step) {
+public record DiskSpaceNotices(Project project) {
   /** Prints one line for all bundles that have the same figures. */
-  void print(Compilation compilation) {
+  public void print(Compilation compilation) {
     OptionCatalogues catalogues = new OptionCatalogues();
     Map<String, List<String>> directories = new LinkedHashMap<>();
     for (Cluster cluster : compilation.clusters().values()) {
       RetentionCapacityCheck.warnAboutDerivedLimit(cluster, catalogues)
           .ifPresent(warning -> directories
               .computeIfAbsent(warning, any -> new ArrayList<>())
-              .add(step.outputDisplayPath() + "/" + cluster.directory()));
+              .add(project.outputDisplayPath() + "/" + cluster.directory()));
     }
-    directories.forEach((warning, names) -> step.log()
+    directories.forEach((warning, names) -> project
+        .log()
         .warn("%s: %s For other remedies, run: %s"
             .formatted(
                 Texts.joinWithAnd(names),
                 warning,
-                step.module().explainRuleCommand(CompilerRules.UNBOUNDED_RETENTION.id()))));
+                project.module().explainRuleCommand(CompilerRules.UNBOUNDED_RETENTION.id()))));
   }
 }

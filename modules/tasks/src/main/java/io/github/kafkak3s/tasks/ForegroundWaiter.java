@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Keeps a goal running in the foreground until the user stops it. */
-final class ForegroundWaiter {
+public final class ForegroundWaiter {
   private ForegroundWaiter() {}
 
   /**
@@ -14,7 +14,7 @@ final class ForegroundWaiter {
    *
    * @return the line that the user entered, or empty if the task ended by itself
    */
-  static Optional<String> awaitUserStop(BuildModule module, BooleanSupplier isRunning)
+  public static Optional<String> awaitUserStop(BuildModule module, BooleanSupplier isRunning)
       throws TaskExecutionException, InterruptedException {
     boolean isWatched = hasTerminal(module);
     module
@@ -31,7 +31,7 @@ final class ForegroundWaiter {
     return Optional.empty();
   }
 
-  static boolean hasTerminal(BuildModule module) {
+  public static boolean hasTerminal(BuildModule module) {
     return module.isInteractive() && System.console() != null;
   }
 

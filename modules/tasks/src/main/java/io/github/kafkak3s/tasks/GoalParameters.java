@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * Parses goal parameters that are declared as strings. They are not declared with their real types,
  * because Maven's conversion errors mention Java classes instead of the expected format.
  */
-final class GoalParameters {
+public final class GoalParameters {
   private GoalParameters() {}
 
   /** Parses {@code kafka-k3s.nodes}. Returns empty if it is not set. */
-  static Optional<List<KubernetesNode>> parseNodes(String text) throws TaskFailureException {
+  public static Optional<List<KubernetesNode>> parseNodes(String text) throws TaskFailureException {
     Optional<List<KubernetesNode>> hosts =
         Optional.ofNullable(text).flatMap(LintContext::parseNodes);
     failUnlessValid(
@@ -34,7 +34,7 @@ final class GoalParameters {
    * Parses {@code kafka-k3s.failOn}. Returns empty if it is not set; the inner value is empty for
    * {@code never}.
    */
-  static Optional<Optional<Severity>> parseFailOn(String text) throws TaskFailureException {
+  public static Optional<Optional<Severity>> parseFailOn(String text) throws TaskFailureException {
     if (text == null) {
       return Optional.empty();
     }
@@ -48,25 +48,26 @@ final class GoalParameters {
   }
 
   /** Validates a heap size in {@code java -Xmx} format. Returns empty if it is not set. */
-  static Optional<String> parseHeapSize(String name, String text) throws TaskFailureException {
+  public static Optional<String> parseHeapSize(String name, String text)
+      throws TaskFailureException {
     boolean isSize = text == null || text.matches("[1-9][0-9]{0,9}[kKmMgG]");
     failUnlessValid(isSize, name, text, "is not a heap size, such as 256m or 1g");
     return Optional.ofNullable(text);
   }
 
-  static Duration parseSeconds(String name, String text) throws TaskFailureException {
+  public static Duration parseSeconds(String name, String text) throws TaskFailureException {
     boolean isNumber = text.matches("[1-9][0-9]{0,8}");
     failUnlessValid(
         isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, such as 600");
     return Duration.ofSeconds(Long.parseLong(text));
   }
 
-  static boolean isPort(String text) {
+  public static boolean isPort(String text) {
     return text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= 65_535;
   }
 
   /** Fails if a parameter has a value that is not one of the allowed names. */
-  static void checkAllowedValues(
+  public static void checkAllowedValues(
       String name, Collection<String> values, Collection<String> allowedValues)
       throws TaskFailureException {
     for (String value : values) {
@@ -80,7 +81,7 @@ final class GoalParameters {
     }
   }
 
-  static void failUnlessValid(boolean isValid, String name, String text, String errorMessage)
+  public static void failUnlessValid(boolean isValid, String name, String text, String errorMessage)
       throws TaskFailureException {
     if (!isValid) {
       throw new TaskFailureException("kafka-k3s." + name + ": \"" + text + "\" " + errorMessage);

@@ -22,7 +22,7 @@ public record ProjectPaths(Path root, Path base) {
    * Returns the path from the build root to the project with a trailing slash, or an empty string
    * for the top-level project.
    */
-  String modulePrefix() {
+  public String modulePrefix() {
     return root.equals(base) ? "" : relativePath(root, base) + "/";
   }
 
@@ -31,7 +31,7 @@ public record ProjectPaths(Path root, Path base) {
    * directory that contains a {@code .git} directory or, in a worktree, a {@code .git} file.
    * Outside a checkout, returns {@link #modulePrefix}.
    */
-  String checkoutPrefix() {
+  public String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {
       if (Files.exists(each.resolve(".git"))) {
         return each.equals(base) ? "" : relativePath(each, base) + "/";
@@ -44,7 +44,7 @@ public record ProjectPaths(Path root, Path base) {
    * Returns the configured file, or the file with the default name in the project if none is
    * configured.
    */
-  Path resolve(File configuredFile, String defaultName) {
+  public Path resolve(File configuredFile, String defaultName) {
     return configuredFile == null
         ? base.resolve(defaultName)
         : configuredFile.toPath().toAbsolutePath().normalize();

@@ -10,20 +10,23 @@ import java.util.List;
 import java.util.Map;
 
 /** Logs the environments that a goal leaves out, and clusters that the build describes twice. */
-record SelectionNotices(CompileStep step) {
+record SelectionNotices(Project project) {
   void print(Compilation compilation) {
     List<String> omitted = compilation.environments().stream()
         .filter(environment -> !compilation.files().containsKey(environment))
         .toList();
     if (!omitted.isEmpty()) {
-      step.log()
+      project
+          .log()
           .info("Using only the environment %s of %s, and leaving out %s"
               .formatted(
-                  step.environment(), step.kafkaYamlDisplayPath(), Texts.joinWithAnd(omitted)));
+                  project.environment(),
+                  project.kafkaYamlDisplayPath(),
+                  Texts.joinWithAnd(omitted)));
     }
     // Goals such as start deploy nothing, and may well use a test copy of the cluster.
     if (List.of("generate", "plan", "check", "lint").stream()
-        .anyMatch(goal -> goal.equals(step.module().goalName()))) {
+        .anyMatch(goal -> goal.equals(project.module().goalName()))) {
       compilation.files().values().forEach(this::warnIfDescribedTwice);
     }
   }
@@ -34,23 +37,24 @@ record SelectionNotices(CompileStep step) {
         name,
         cluster.environment(),
         cluster.spec().optionalValue(KafkaSpec.CLUSTER_ID).orElse(""));
-    synchronized (step.module().buildLock()) {
+    synchronized (project.module().buildLock()) {
       List<Path> files =
-          step.module().filesByCluster().computeIfAbsent(identity, key -> new ArrayList<>());
-      if (files.contains(step.file())) {
+          project.module().filesByCluster().computeIfAbsent(identity, key -> new ArrayList<>());
+      if (files.contains(project.file())) {
         return;
       }
-      files.add(step.file());
+      files.add(project.file());
       if (files.size() > 1) {
-        step.log()
+        project
+            .log()
             .warn(
                 ("%s and %s both describe the cluster %s. On the same Kubernetes cluster, their manifests overwrite each other."
                         + " To share a cluster, keep one file and include team files in it. For details, run: %s")
                     .formatted(
-                        step.paths().displayPath(files.get(0)),
-                        step.kafkaYamlDisplayPath(),
+                        project.paths().displayPath(files.get(0)),
+                        project.kafkaYamlDisplayPath(),
                         name,
-                        step.module().goalCommand("explain", Map.of("page", "teams"))));
+                        project.module().goalCommand("explain", Map.of("page", "teams"))));
       }
     }
   }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.tasks.lint.FixTask;
+import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

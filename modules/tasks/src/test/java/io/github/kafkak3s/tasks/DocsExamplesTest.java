@@ -16,6 +16,9 @@ import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.RegisteredRule;
+import io.github.kafkak3s.tasks.lint.BundleLinter;
+import io.github.kafkak3s.tasks.lint.LintMode;
+import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +164,8 @@ class DocsExamplesTest {
           RetentionCapacityCheck.warnAboutDerivedLimit(cluster, new OptionCatalogues()),
           text);
     }
-    BundleLinter lint = new BundleLinter(LintOptions.FOR_GENERATE, rules, Baseline.empty(), false);
+    BundleLinter lint =
+        new BundleLinter(LintOptions.FOR_GENERATE, rules, Baseline.empty(), LintMode.GATE);
     lint.lintCompiledManifests("kafka.yaml", "deploy", compilation, Map.of());
     return lint.lintRun().finishPartialRun();
   }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.lint.fix.KafkaYamlFixer;
 import io.github.kafkak3s.lint.fix.LintOutcome;
+import io.github.kafkak3s.tasks.lint.FixTask;
+import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

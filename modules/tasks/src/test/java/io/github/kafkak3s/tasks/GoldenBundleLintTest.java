@@ -24,6 +24,7 @@ import io.github.kafkak3s.lint.RegisteredRule;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.tasks.lint.LintContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

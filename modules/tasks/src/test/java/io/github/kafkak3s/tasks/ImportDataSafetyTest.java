@@ -16,6 +16,7 @@ import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.operations.importer.comparison.DifferenceSummary;
+import io.github.kafkak3s.tasks.init.ImportTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.tasks.init.ImportTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.operations.importer.ImportedCluster;
 import io.github.kafkak3s.operations.importer.comparison.DifferenceSummary;
+import io.github.kafkak3s.tasks.init.ImportTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

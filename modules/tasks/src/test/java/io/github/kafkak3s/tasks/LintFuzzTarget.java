@@ -37,6 +37,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
+import io.github.kafkak3s.tasks.lint.LintContexts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.FileSystem;

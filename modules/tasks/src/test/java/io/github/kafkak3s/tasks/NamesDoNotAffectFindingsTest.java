@@ -8,6 +8,8 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.tasks.lint.FixTask;
+import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +134,7 @@ class NamesDoNotAffectFindingsTest {
               new ProjectPaths(directory, directory),
               options,
               file,
-              CompileStep.DEFAULT_OUTPUT_DIRECTORY)
+              Project.DEFAULT_OUTPUT_DIRECTORY)
           .apply(text)
           .findings()
           .forEach(findings::add);

@@ -1,0 +1,116 @@
+package io.github.kafkak3s.tasks.build;
+
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.plan.Change;
+import io.github.kafkak3s.compiler.plan.ConsolePlan;
+import io.github.kafkak3s.compiler.plan.JsonPlan;
+import io.github.kafkak3s.compiler.plan.MarkdownPlan;
+import io.github.kafkak3s.compiler.plan.Plan;
+import io.github.kafkak3s.compiler.plan.PlanReport;
+import io.github.kafkak3s.compiler.plan.Planner;
+import io.github.kafkak3s.compiler.transition.BootstrapCheck;
+import io.github.kafkak3s.compiler.transition.BundleChanges;
+import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.tasks.Console;
+import io.github.kafkak3s.tasks.Project;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.TextFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Computes and prints the plan of one goal, and writes it to files even if the goal fails. */
+final class PlanStep {
+  private static final String MARKDOWN_FILE = "plan.md";
+  private static final String JSON_FILE = "plan.json";
+
+  private final Project project;
+  private PlanReport report;
+
+  PlanStep(Project project) {
+    this.project = project;
+    this.report = PlanReport.notCompared(project.kafkaYamlDisplayPath());
+  }
+
+  /**
+   * Compares the compiled bundles with the deployed bundles, and prints the plan.
+   *
+   * @param accepted the ids of the breaking changes that the user accepts
+   * @param findings receives the findings of the transition rules, which the caller prints
+   */
+  BundleChanges compareAndPrint(
+      DeployedBundles deployed, Compilation compilation, Set<String> accepted, Findings findings) {
+    Planner planner = new Planner(compilation.files());
+    BundleChanges changes = Transitions.compareBundles(
+        deployed.bundles(), compilation.bundles(), accepted, findings, planner);
+    for (String directory : changes.newClusterDirectories()) {
+      BootstrapCheck.checkNewCluster(
+          compilation.files().get(directory).spec(),
+          project.relativeOutputPath() + "/" + directory,
+          accepted,
+          findings);
+    }
+    ManualSteps steps = new ManualSteps(project, compilation, changes);
+    Set<String> directories = new LinkedHashSet<>(compilation.files().keySet());
+    if (project.compilesAllEnvironments()) {
+      directories.addAll(planner.changesByDirectory().keySet());
+    }
+    List<Plan> plans = new ArrayList<>();
+    for (String directory : directories) {
+      List<Change> planned = planner.changesByDirectory().getOrDefault(directory, List.of());
+      plans.add(new Plan(directory, planned, steps.of(directory, planned)));
+    }
+    report = new PlanReport(
+        report.source(),
+        Optional.of(deployed.name()),
+        plans,
+        findings.sorted().stream().map(project.module()::qualifyCommands).toList(),
+        Optional.empty());
+    for (ConsolePlan.Line line : ConsolePlan.format(report, markdownDisplayPath())) {
+      Console.logAtSeverity(project.log(), line.severity(), line.text());
+    }
+    // The compiler's notes are about the cluster and its users, and are the same in every run.
+    if (plans.stream().anyMatch(PlanStep::changesMoreThanTopics)) {
+      compilation.notes().forEach(project.log()::info);
+    }
+    return changes;
+  }
+
+  boolean hasChanges() {
+    return report.hasChanges();
+  }
+
+  private static boolean changesMoreThanTopics(Plan plan) {
+    return plan.changes().stream().anyMatch(change -> change.subject() != Change.Subject.TOPIC);
+  }
+
+  private String markdownDisplayPath() {
+    return project
+        .paths()
+        .displayPath(project.module().executionDirectory().resolve(MARKDOWN_FILE));
+  }
+
+  /** Writes the plan files of a goal that has failed. */
+  void writeFailure(TaskFailureException failure) {
+    report = report.withFailure(failure.getMessage());
+    writeFiles();
+  }
+
+  /**
+   * Writes the files. An I/O error is only a warning, so that goals work in a read-only checkout.
+   */
+  void writeFiles() {
+    Path directory = project.module().executionDirectory();
+    try {
+      TextFiles.write(directory.resolve(MARKDOWN_FILE), MarkdownPlan.format(report), "");
+      TextFiles.write(directory.resolve(JSON_FILE), JsonPlan.format(report), "");
+    } catch (TaskExecutionException e) {
+      project.log().warn(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.github.kafkak3s.tasks.init;
+
+import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
+import io.github.kafkak3s.core.kafka.ClusterIds;
+import io.github.kafkak3s.tasks.BuildModule;
+import io.github.kafkak3s.tasks.GoalParameters;
+import io.github.kafkak3s.tasks.KafkaYaml;
+import io.github.kafkak3s.tasks.ProjectPaths;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Writes a starter kafka.yaml, or imports existing manifests. Never overwrites a file.
+ *
+ * @param name the name of the cluster, or null for the default
+ * @param manifests the manifests to import, or null to write a starter file
+ * @param projectName the default name of the cluster; if empty, the directory name is used
+ */
+public record InitTask(
+    BuildModule module, File file, String name, File manifests, Optional<String> projectName) {
+  public void run() throws TaskExecutionException, TaskFailureException {
+    ProjectPaths paths = module.paths();
+    Path target = file.toPath().toAbsolutePath().normalize();
+    if (KafkaYaml.exists(target)) {
+      throw new TaskFailureException(
+          paths.displayPath(target) + " already exists, and init never overwrites a file");
+    }
+    String text = manifests == null
+        ? StarterFile.render(
+            chooseClusterName(paths.base()),
+            ClusterIds.random(new SecureRandom()),
+            KafkaYamlSchema.FILE_NAME)
+        : new ImportTask(module.log(), paths, target)
+            .generateKafkaYaml(module.resolveManifestsPath(manifests), name);
+    Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);
+    try {
+      Files.createDirectories(target.getParent());
+      boolean newSchema = !KafkaYaml.exists(schema);
+      if (newSchema) {
+        createFileAtomically(schema, KafkaYamlSchema.generateJson());
+      }
+      // Write kafka.yaml last, so that its presence means init completed.
+      createFileAtomically(target, text);
+      module
+          .log()
+          .info("Wrote " + paths.displayPath(target)
+              + (newSchema ? " and " + paths.displayPath(schema) : ""));
+    } catch (FileAlreadyExistsException e) {
+      throw new TaskFailureException(
+          e.getFile() + " already exists, and init never overwrites a file", e);
+    } catch (IOException e) {
+      throw new TaskExecutionException("Cannot write " + paths.displayPath(target) + ": " + e, e);
+    }
+    String written = paths.relativeToProject(target);
+    Map<String, String> options =
+        written.equals(KafkaYaml.DEFAULT_FILE_NAME) ? Map.of() : Map.of("kafka-k3s.file", written);
+    module.log().info("Next: run " + module.goalCommand("generate", options));
+  }
+
+  private String chooseClusterName(Path base) throws TaskFailureException {
+    if (name != null) {
+      String fault = "is not a valid name. Use at most 40 lower-case letters, digits and hyphens,"
+          + " and start with a letter. These names are reserved: "
+          + String.join(", ", StarterFile.RESERVED);
+      GoalParameters.failUnlessValid(StarterFile.isValidName(name), "name", name, fault);
+      return name;
+    }
+    String proposal = projectName.orElse(Objects.toString(base.getFileName(), ""));
+    return StarterFile.isValidName(proposal) ? proposal : StarterFile.DEFAULT_NAME;
+  }
+
+  /** Creates the file atomically, and fails if it already exists. */
+  private static void createFileAtomically(Path target, String text) throws IOException {
+    Path beside = target.resolveSibling("." + target.getFileName() + ".kafka-k3s-tmp");
+    try {
+      Files.writeString(beside, text, StandardCharsets.UTF_8);
+      Files.move(beside, target);
+    } finally {
+      Files.deleteIfExists(beside);
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package io.github.kafkak3s.tasks.live;
+
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.kubectl.Kubectl;
+import io.github.kafkak3s.operations.kubectl.SavedKubectlOutput;
+import io.github.kafkak3s.operations.status.RolloutWatcher;
+import io.github.kafkak3s.operations.status.Status;
+import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.report.JsonReport;
+import io.github.kafkak3s.tasks.BuildModule;
+import io.github.kafkak3s.tasks.Console;
+import io.github.kafkak3s.tasks.GoalParameters;
+import io.github.kafkak3s.tasks.Project;
+import io.github.kafkak3s.tasks.ProjectPaths;
+import io.github.kafkak3s.tasks.TaskExecutionException;
+import io.github.kafkak3s.tasks.TaskFailureException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Diagnoses the running cluster and prints its problems. Each parameter of the goal is null if it
+ * is not set.
+ *
+ * @param status a directory of saved kubectl output to analyze instead of a live cluster
+ * @param waitSeconds how long to wait for a rollout
+ * @param jsonReport the file to write the JSON report to
+ * @param adopt whether to print the undeclared topics and users instead of the problems
+ */
+public record StatusTask(
+    BuildModule module,
+    File outputDirectory,
+    File manifests,
+    String environment,
+    String context,
+    File status,
+    String waitSeconds,
+    String failOn,
+    File jsonReport,
+    boolean adopt) {
+  /** Returns whether a directory of saved kubectl output includes the committed manifests. */
+  public static boolean hasSavedManifests(File savedOutput) {
+    return new File(savedOutput, SavedKubectlOutput.COMMITTED_DIRECTORY).isDirectory();
+  }
+
+  public void run() throws TaskExecutionException, TaskFailureException {
+    Optional<Severity> lowest = GoalParameters.parseFailOn(failOn).orElse(Optional.empty());
+    Optional<Duration> timeout = waitSeconds == null
+        ? Optional.empty()
+        : Optional.of(GoalParameters.parseSeconds("wait", waitSeconds));
+    if (jsonReport != null && jsonReport.exists() && !jsonReport.isFile()) {
+      throw new TaskFailureException(
+          "kafka-k3s.jsonReport: " + module.paths().displayPath(jsonReport.toPath())
+              + " is not a regular file. Set the parameter to a file, such as target/status.json");
+    }
+    if (status != null && !status.isDirectory()) {
+      throw new TaskFailureException(
+          "kafka-k3s.status: " + module.paths().displayPath(status.toPath())
+              + " is not a directory. Set the parameter to a directory with saved kubectl"
+              + " output (docs/status.md)");
+    }
+    reportClusterStatus(findCommittedManifests(), timeout, lowest);
+  }
+
+  private void reportClusterStatus(
+      CommittedManifests committed, Optional<Duration> timeout, Optional<Severity> threshold)
+      throws TaskExecutionException, TaskFailureException {
+    Kubectl kubectl = new Kubectl("kubectl", context == null ? "" : context, committed.namespace());
+    Status found;
+    boolean isTimeout;
+    try {
+      isTimeout = timeout.isPresent()
+          && status == null
+          && !new RolloutWatcher(committed, kubectl, module.log()::info)
+              .awaitCompletion(timeout.get());
+      ClusterQueries queries = status == null
+          ? kubectl.withSharedTimeout(Kubectl.TIMEOUT)
+          : new SavedKubectlOutput(status.toPath());
+      found = Status.queryAndDiagnose(
+          committed, queries, adopt ? module.log()::debug : module.log()::info);
+    } catch (ClusterUnreachableException e) {
+      module.log().error(e.getMessage());
+      if (!e.help().isEmpty()) {
+        module.log().error("  help: " + e.help());
+      }
+      writeJsonReport(JsonReport.ofUnreachableCluster(
+          committed, Problem.error(e.getMessage()).withHelp(e.help())));
+      failIfSevereEnough(
+          adopt ? Optional.of(Severity.ERROR) : threshold, Severity.ERROR, e.getMessage());
+      return;
+    }
+    List<Problem> problems = new ArrayList<>(found.problems());
+    Optional<Problem> late =
+        isTimeout ? Optional.of(timeoutProblem(timeout.orElseThrow(), found)) : Optional.empty();
+    late.ifPresent(problems::add);
+    writeJsonReport(found.json().write(problems));
+    if (adopt) {
+      printAdoptionEntries(found);
+      return;
+    }
+    problems.forEach(problem -> printProblem(problem, committed));
+    if (late.isPresent()) {
+      failIfSevereEnough(threshold, Severity.ERROR, late.get().cause());
+    } else if (found.isHealthy()) {
+      module.log().info(found.summary());
+    }
+    for (Problem problem : found.problems()) {
+      failIfSevereEnough(threshold, problem.severity(), problem.cause());
+    }
+  }
+
+  private static Problem timeoutProblem(Duration timeout, Status found) {
+    String cause = found.isHealthy() ? "" : ". " + found.problems().get(0).cause();
+    return Problem.error(
+        "The rollout did not complete within " + timeout.toSeconds() + " s" + cause);
+  }
+
+  private void printProblem(Problem problem, CommittedManifests committed) {
+    List<String> lines = new ArrayList<>(problem.formatLines());
+    if (!problem.rule().isEmpty()) {
+      lines.add("  for details, run: " + module.explainRuleCommand(problem.rule()));
+    }
+    for (String command :
+        module.explainPageCommands(problem.help(), explainOptions(problem, committed))) {
+      lines.add("  for details, run: " + command);
+    }
+    lines.forEach(line -> Console.logAtSeverity(module.log(), problem.severity(), line));
+  }
+
+  private void printAdoptionEntries(Status found) throws TaskFailureException {
+    String entries = found
+        .adoption()
+        .write()
+        .orElseThrow(
+            () -> new TaskFailureException(
+                "Kafka has not listed its topics. To see why, run the status goal without kafka-k3s.adopt"));
+    module.log().info("Add these entries under \"spec\" in kafka.yaml:");
+    // Bypass the log, whose prefixes would be pasted too.
+    entries.lines().forEach(Console.stdout()::println);
+  }
+
+  /** Replaces the report atomically, because a monitoring script may be reading it. */
+  private void writeJsonReport(String json) throws TaskExecutionException {
+    if (jsonReport == null) {
+      return;
+    }
+    Path file = jsonReport.toPath().toAbsolutePath();
+    Path temporary = file.resolveSibling("." + file.getFileName() + ".tmp");
+    try {
+      Files.createDirectories(file.getParent());
+      Files.writeString(temporary, json);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new TaskExecutionException(
+          "kafka-k3s.jsonReport: cannot write " + module.paths().displayPath(file), e);
+    }
+  }
+
+  /** Returns the {@code explain} options that select this cluster and the first affected pod. */
+  private Map<String, String> explainOptions(Problem problem, CommittedManifests committed) {
+    Map<String, String> options = new LinkedHashMap<>();
+    if (environment != null) {
+      options.put("kafka-k3s.environment", environment);
+    }
+    if (!problem.pods().isEmpty() && committed.isKafkaPod(problem.pods().get(0))) {
+      options.put("pod", problem.pods().get(0));
+    }
+    return options;
+  }
+
+  private static void failIfSevereEnough(
+      Optional<Severity> threshold, Severity severity, String message) throws TaskFailureException {
+    if (threshold.isPresent() && severity.compareTo(threshold.get()) <= 0) {
+      throw new TaskFailureException(message);
+    }
+  }
+
+  /** Returns the one bundle to compare the cluster with. */
+  private CommittedManifests findCommittedManifests() throws TaskFailureException {
+    Path saved =
+        status == null ? null : status.toPath().resolve(SavedKubectlOutput.COMMITTED_DIRECTORY);
+    ProjectPaths paths = module.paths();
+    Path directory = manifests != null
+        ? module.resolveManifestsPath(manifests)
+        : saved != null && Files.isDirectory(saved)
+            ? saved.toAbsolutePath().normalize()
+            : paths.resolve(outputDirectory, Project.DEFAULT_OUTPUT_DIRECTORY);
+    Findings findings = new Findings();
+    List<CommittedManifests> all = Files.exists(directory)
+        ? CommittedManifests.find(directory, paths.relativeToProject(directory), findings)
+        : List.of();
+    findings.sorted().forEach(finding -> module.log().debug(finding.toString()));
+    List<CommittedManifests> found = all.stream()
+        .filter(each -> environment == null || each.environment().equals(environment))
+        .toList();
+    if (found.size() == 1) {
+      return found.get(0);
+    }
+    if (!all.isEmpty()) {
+      String problem =
+          environment == null ? "There are several clusters" : "There is no cluster " + environment;
+      throw new TaskFailureException(problem + " in \"" + paths.displayPath(directory)
+          + "\". Set kafka-k3s.environment to one of these: "
+          + all.stream().map(CommittedManifests::environment).collect(Collectors.joining(", ")));
+    }
+    throw new TaskFailureException(
+        "No Kafka manifests were found in \"" + paths.displayPath(directory)
+            + "\". Run the generate goal, or name their directory with -Dkafka-k3s.outputDirectory");
+  }
+}

@@ -1,0 +1,2 @@
+/** The secrets goal. */
+package io.github.kafkak3s.tasks.secrets;
