@@ -24,6 +24,7 @@ public enum Requirement {
   CHROMIUM(program("chromium")),
   DASH(program("dash")),
   KUBECTL(program("kubectl")),
+  NODE(program("node")),
   PROMTOOL(program("promtool")),
   RESTIC(program("restic")),
   /** The programs that {@code tools/metrics/build} builds. */

@@ -177,7 +177,7 @@ final class FieldTypes {
               "");
           continue;
         }
-        Optional<String> text = readPropertyValue(entry.value(), findings)
+        Optional<String> text = readPropertyValue(name, entry.value(), findings)
             .flatMap(value ->
                 new ConfigValue(name, value, entry.value().location(), findings).toPropertyText());
         if (text.isPresent()) {
@@ -188,7 +188,8 @@ final class FieldTypes {
       return Optional.of(options);
     }
 
-    private static Optional<String> readPropertyValue(YamlNode node, Findings findings) {
+    private static Optional<String> readPropertyValue(
+        String name, YamlNode node, Findings findings) {
       if (node instanceof YamlScalar scalar && !scalar.isNull()) {
         return Optional.of(scalar.text());
       }
@@ -197,9 +198,7 @@ final class FieldTypes {
         return Optional.of(String.join(
             ",", list.items().stream().map(item -> ((YamlScalar) item).text()).toList()));
       }
-      String help = node instanceof YamlMap
-          ? "write the whole property name on one line, as in \"log.retention.hours: 72\""
-          : "";
+      String help = node instanceof YamlMap map ? ShapeHelp.forNestedProperty(name, map) : "";
       return ValueTypes.reportWrongType(node, "a single value or a list", help, findings);
     }
 

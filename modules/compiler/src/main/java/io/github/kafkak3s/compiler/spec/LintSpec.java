@@ -62,7 +62,7 @@ public final class LintSpec extends SpecSection<LintSpec> {
         "The severity of the rule's findings. `off` disables the rule.");
     public static final Field<RuleOverride, String> REASON = SECTION_TYPE.required(
         "reason",
-        ValueTypes.text("non-empty text", "(?s).*\\S.*"),
+        ValueTypes.text("non-empty text", "\\s*\\S[\\s\\S]*"),
         "The reason for the override. An override without a reason has no effect.");
 
     private RuleOverride(ParsedEntries values) {

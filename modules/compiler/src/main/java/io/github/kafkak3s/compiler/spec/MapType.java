@@ -20,9 +20,9 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
   @Override
   public Optional<Map<String, Located<T>>> read(YamlNode written, Findings findings) {
     YamlNode node = expandNameLists(written);
-    if (node instanceof YamlList) {
+    if (node instanceof YamlList list) {
       return ValueTypes.reportWrongType(
-          node, description(), "write each entry as \"name: value\", without '-'", findings);
+          node, description(), ShapeHelp.forListInsteadOfMap(list), findings);
     }
     if (!(node instanceof YamlMap map)) {
       return ValueTypes.reportWrongType(node, description(), findings);

@@ -24,6 +24,12 @@ public final class PlaintextSecrets {
       Pattern.compile("(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*");
   private static final String PROVIDER_REFERENCE_REGEX = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
 
+  /**
+   * Matches the JSON pointer of a field of a user, in kafka.yaml, an environment or a team file.
+   */
+  private static final Pattern FIELD_OF_USER =
+      Pattern.compile("(?:/environments/[^/]+)?(?:/spec)?/users/[^/]+/[^/]+");
+
   private PlaintextSecrets() {}
 
   /** Reports each plaintext secret in a YAML tree. */
@@ -70,13 +76,16 @@ public final class PlaintextSecrets {
   }
 
   public static void reportSecret(String name, SourceLocation location, Findings findings) {
+    String help = FIELD_OF_USER.matcher(location.pointer()).matches()
+        ? "remove this field, and do not use the exposed value again. To create each user's credentials, run mvn kafka-k3s:secrets"
+        : "replace the exposed secret with a new one. Store the new secret in a file that is "
+            + "mounted into the pods, and refer to it as ${file:/path/file.properties:key}";
     findings.add(
         PLAIN_SECRET,
         location,
         "\"%s\" contains a secret in plain text. Anyone who can read this repository, its history or"
                 .formatted(Texts.shortenForDisplay(name))
             + " the generated ConfigMap can see it",
-        "replace the exposed secret with a new one. Store the new secret in a file that is "
-            + "mounted into the pods, and refer to it as ${file:/path/file.properties:key}");
+        help);
   }
 }

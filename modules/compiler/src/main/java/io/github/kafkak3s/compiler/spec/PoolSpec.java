@@ -53,7 +53,7 @@ public final class PoolSpec extends SpecSection<PoolSpec> {
       ValueTypes.listOf(ValueTypes.text(
           "a JVM option",
           "one option that starts with '-' and contains no spaces and no '$'",
-          "-[^\\s$\\p{Cntrl}]+")),
+          "-[^\\s$\\x00-\\x1F\\x7F]+")),
       List.of(),
       "none",
       "Additional JVM options, such as -XX:MaxGCPauseMillis=50.");
