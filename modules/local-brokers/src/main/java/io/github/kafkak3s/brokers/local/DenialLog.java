@@ -10,6 +10,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads denied requests, and requested and created topics, from the logs of running pods. Not
- * thread-safe.
+ * Reads denied requests, failed handshakes, and requested and created topics, from the logs of
+ * running pods. Not thread-safe.
  */
 public final class DenialLog {
 
@@ -36,6 +37,8 @@ public final class DenialLog {
   private final Map<Path, Long> offsets = new LinkedHashMap<>();
   private final Set<String> requestedTopics = new TreeSet<>();
   private final Map<String, ClientActivity.TopicSettings> createdTopics = new TreeMap<>();
+
+  private final Set<FailedHandshake> failedHandshakes = EnumSet.noneOf(FailedHandshake.class);
 
   /** Creates a reader that starts at the current end of each log. */
   public DenialLog(List<Path> logs) {
@@ -72,14 +75,15 @@ public final class DenialLog {
       JsonLog.toText(new String(chunk, 0, length, StandardCharsets.UTF_8))
           .lines()
           .forEach(line ->
-              DeniedRequest.parse(line).ifPresentOrElse(denied::add, () -> readTopicLine(line)));
+              DeniedRequest.parse(line).ifPresentOrElse(denied::add, () -> readOtherLine(line)));
       // A line that fills a whole chunk is not from the authorizer.
       offset += length == 0 ? CHUNK_BYTES : length;
     }
     return offset;
   }
 
-  private void readTopicLine(String line) {
+  private void readOtherLine(String line) {
+    FailedHandshake.parse(line).ifPresent(failedHandshakes::add);
     Matcher requested = REQUESTED.matcher(line);
     if (requested.matches()) {
       requestedTopics.add(requested.group(1));
@@ -101,6 +105,11 @@ public final class DenialLog {
   /** Returns the topics that clients were allowed to look up, in all lines read so far. */
   public Set<String> requestedTopics() {
     return Collections.unmodifiableSet(requestedTopics);
+  }
+
+  /** Returns the kinds of failed handshakes, in all lines read so far. */
+  public Set<FailedHandshake> failedHandshakes() {
+    return Collections.unmodifiableSet(failedHandshakes);
   }
 
   /** Returns the created topics by name, in all lines read so far. */

@@ -41,6 +41,25 @@ class DenialLogTest {
   }
 
   @Test
+  void readsFailedHandshakesButNotWrongPasswords(@TempDir Path directory) throws IOException {
+    Path file = Files.createFile(directory.resolve("kafka.log"));
+    DenialLog log = new DenialLog(List.of(file));
+    String failure =
+        "INFO [SocketServer listenerType=BROKER, nodeId=0] Failed authentication with /127.0.0.1 (channelId=1) (%s) (org.apache.kafka.common.network.Selector)\n";
+
+    appendAndRead(
+        log, file, failure.formatted("Authentication failed: Invalid username or password"));
+    assertEquals(Set.of(), log.failedHandshakes());
+    appendAndRead(log, file, failure.formatted("SSL handshake failed"));
+    assertEquals(Set.of(FailedHandshake.TLS), log.failedHandshakes());
+    appendAndRead(
+        log,
+        file,
+        failure.formatted("Unexpected Kafka request of type METADATA during SASL handshake."));
+    assertEquals(Set.of(FailedHandshake.values()), log.failedHandshakes());
+  }
+
+  @Test
   void readsRequestedAndCreatedTopics(@TempDir Path directory) throws IOException {
     Path file = Files.createFile(directory.resolve("kafka.log"));
     DenialLog log = new DenialLog(List.of(file));

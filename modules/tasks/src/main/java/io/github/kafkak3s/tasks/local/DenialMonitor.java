@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks.local;
 
 import io.github.kafkak3s.brokers.local.DenialLog;
+import io.github.kafkak3s.brokers.local.FailedHandshake;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.compiler.spec.TestFile;
@@ -12,6 +13,7 @@ import io.github.kafkak3s.operations.denials.DenialReport;
 import io.github.kafkak3s.operations.denials.ExpectedDenial;
 import io.github.kafkak3s.tasks.Project;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Collects and prints the unexpected denials and missing topics of local brokers, from its creation
- * on.
+ * Collects and prints the unexpected denials, failed handshakes and missing topics of local
+ * brokers, from its creation on.
  */
 final class DenialMonitor {
 
@@ -35,6 +37,7 @@ final class DenialMonitor {
   private final List<ExpectedDenial> expected;
   private final DenialLog log;
   private final Set<DeniedRequest> requests = new LinkedHashSet<>();
+  private final Set<FailedHandshake> printedHandshakes = EnumSet.noneOf(FailedHandshake.class);
   private String printed = "";
 
   DenialMonitor(
@@ -59,6 +62,7 @@ final class DenialMonitor {
   /** Reads the brokers' logs, and returns whether they contain something new to report. */
   boolean collect() throws IOException {
     int before = requests.size();
+    int handshakesBefore = log.failedHandshakes().size();
     Set<String> missingBefore = missingTopics();
     for (DeniedRequest request : log.readNew()) {
       if (requests.size() < MAX_REQUESTS
@@ -67,7 +71,9 @@ final class DenialMonitor {
         requests.add(request);
       }
     }
-    return requests.size() > before || !missingBefore.containsAll(missingTopics());
+    return requests.size() > before
+        || log.failedHandshakes().size() > handshakesBefore
+        || !missingBefore.containsAll(missingTopics());
   }
 
   private Set<String> missingTopics() {
@@ -84,6 +90,11 @@ final class DenialMonitor {
 
   /** Prints all denials so far, unless the report would be the same as the last report. */
   void print() {
+    for (FailedHandshake handshake : log.failedHandshakes()) {
+      if (printedHandshakes.add(handshake)) {
+        project.log().warn(handshake.message());
+      }
+    }
     ClientActivity activity = new ClientActivity(requests, missingTopics(), log.createdTopics());
     String report = new DenialReport(tests, state, activity, isPermissive)
         .format(name ->
