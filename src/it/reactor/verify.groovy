@@ -1,6 +1,5 @@
 def log = new File(basedir, 'build.log').text
-assert log.contains('No kafka.yaml in .: nothing to generate')
-assert log.contains('No kafka.yaml in lib: nothing to generate')
+assert !log.contains('nothing to generate')
 assert log.contains('No kafka.yaml in lib: nothing to check')
 // Each module uses the parameters from its own POM, even when the goal is invoked at the root.
 [orders: 'deploy', billing: 'manifests'].each { module, directory ->

@@ -12,18 +12,15 @@ import org.apache.maven.project.MavenProject;
 /** Base class with the parameters of the goals that compile kafka.yaml. */
 abstract class AbstractClusterMojo extends AbstractGoalMojo {
   /**
-   * The path of the file that describes the cluster, relative to the project directory. Defaults to
-   * {@code kafka.yaml}. If the default file does not exist, the goal skips the project. If you set
-   * this parameter, the file must exist.
+   * The cluster file, relative to the project directory. Defaults to {@code kafka.yaml}. A project
+   * without the default file is skipped.
    */
   @Parameter(property = "kafka-k3s.file")
   File file;
 
   /**
-   * The name of the environment to use, as defined in kafka.yaml. By default, all environments are
-   * used. If kafka.yaml defines several environments, the {@code start}, {@code run} and
-   * {@code forward} goals require this parameter. The command line overrides a value in the
-   * plugin's configuration, but not a value in an execution.
+   * The environment of kafka.yaml to use. Defaults to all, but {@code start}, {@code run} and
+   * {@code forward} need exactly one.
    */
   @Parameter(property = "kafka-k3s.environment")
   private String environment;

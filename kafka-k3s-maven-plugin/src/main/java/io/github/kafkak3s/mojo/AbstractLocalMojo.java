@@ -27,18 +27,15 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private String localHeap;
 
   /**
-   * Set this parameter to {@code 1} to start a single broker, which starts faster and uses less
-   * memory than the full cluster. Replication factors are then limited to 1. No other value is
-   * supported. By default, all Kafka nodes are started.
+   * Starts a single broker, with replication factors limited to 1. The only supported value is
+   * {@code 1}. By default, all Kafka nodes are started.
    */
   @Parameter(property = "kafka-k3s.local.nodes")
   String localNodes;
 
   /**
-   * The port of the first broker. Set this parameter if a tool or container needs fixed ports. For
-   * example, with {@code 9092}, the first broker listens on port 9092, the second on 9093, and so
-   * on. To also choose the host that the brokers listen on and advertise, put it before the port,
-   * as in {@code 172.17.0.1:9092}. By default, the brokers use free ports on 127.0.0.1.
+   * The port of the first broker; the others use the following ports. To also choose the host,
+   * write {@code 172.17.0.1:9092}. Defaults to free ports on 127.0.0.1.
    */
   @Parameter(property = "kafka-k3s.local.port")
   String localPort;

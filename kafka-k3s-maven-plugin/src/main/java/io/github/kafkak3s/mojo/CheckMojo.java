@@ -10,12 +10,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Verifies that the committed manifests are up to date with kafka.yaml. The build fails if a
- * generated file was edited, is missing or is no longer needed, or if the manifests include an
- * unexpected file. In a pull request, the build also fails if the change would break the running
- * cluster, which can happen when a commit is reverted. The goal prints the plan of the pull
- * request, and writes it to {@code plan.md} and {@code plan.json} in {@code target/kafka-k3s}. It
- * does not require a Maven project.
+ * Verifies that the committed manifests are up to date with kafka.yaml, and that the change would
+ * not break the running cluster. Prints the plan of the pull request, and writes it to
+ * {@code plan.md} and {@code plan.json} in {@code target/kafka-k3s}. Does not require a Maven
+ * project.
  */
 @Mojo(
     name = "check",
@@ -31,14 +29,19 @@ public final class CheckMojo extends AbstractClusterMojo {
   private File outputDirectory;
 
   /**
-   * The Git commit or branch that is currently deployed, for example {@code origin/main}. The goal
-   * compares the manifests with this revision and fails if the changes would break the running
-   * cluster. By default, the revision is read from the CI environment variables; in a pull request,
-   * it is the target branch. If you set this parameter and the comparison is not possible, the
-   * build fails. With the default revision, the goal only logs a warning in that case.
+   * The Git commit or branch that is currently deployed, for example {@code origin/main}. By
+   * default, CI provides it; in a pull request, it is the target branch. If you set this parameter
+   * and the comparison is not possible, the build fails.
    */
   @Parameter(property = "kafka-k3s.base")
   private String base;
+
+  /**
+   * Fails the build, instead of logging a warning, if the manifests cannot be compared with the
+   * deployed commit.
+   */
+  @Parameter(property = "kafka-k3s.requireComparison", defaultValue = "false")
+  private boolean requireComparison;
 
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.check.skip", defaultValue = "false")
@@ -48,6 +51,9 @@ public final class CheckMojo extends AbstractClusterMojo {
 
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
-    forEachKafkaYaml("check", skipCheck, outputDirectory, new CheckTask(base, variables)::run);
+    forEachKafkaYaml("check", skipCheck, outputDirectory, project -> {
+      new BuildCacheCheck(module()).warnIfGoalCanBeSkipped();
+      new CheckTask(base, requireComparison, variables).run(project);
+    });
   }
 }

@@ -19,7 +19,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
   /**
    * The directory to write the manifests to, relative to the project directory. Defaults to
    * {@code deploy}. Each cluster or environment gets its own subdirectory. The goal overwrites or
-   * deletes a manifest only if it starts with the header comment that marks it as generated.
+   * deletes a manifest only if it has the header comment that marks it as generated.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;

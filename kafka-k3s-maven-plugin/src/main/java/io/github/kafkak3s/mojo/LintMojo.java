@@ -68,6 +68,9 @@ public final class LintMojo extends AbstractLintMojo {
   void run() throws TaskExecutionException, TaskFailureException {
     LintTask task =
         new LintTask(lintInput(), updateBaseline, fix, details, formats, reportDirectory);
-    forManifestsOrEachModule("lint", manifests, LintMojo.class, goal -> goal.skipLint, task::run);
+    forManifestsOrEachModule("lint", manifests, LintMojo.class, goal -> goal.skipLint, module -> {
+      new BuildCacheCheck(module).warnIfGoalCanBeSkipped();
+      task.run(module);
+    });
   }
 }

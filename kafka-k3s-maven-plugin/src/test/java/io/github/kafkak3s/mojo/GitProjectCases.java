@@ -84,6 +84,16 @@ abstract class GitProjectCases {
   String run(AbstractGoalMojo goal) throws Exception {
     clearInvocations(log);
     goal.execute();
+    return loggedText();
+  }
+
+  /** Starts a new build in another directory. */
+  void runIn(Path root) {
+    when(session.getExecutionRootDirectory()).thenReturn(root.toString());
+    session.getRequest().getData().clear();
+  }
+
+  String loggedText() {
     return mockingDetails(log).getInvocations().stream()
         .filter(call -> call.getMethod().getName().matches("info|warn|error"))
         .map(call -> call.getArguments()[0] + "\n")

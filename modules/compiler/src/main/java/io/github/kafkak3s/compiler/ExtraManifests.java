@@ -248,7 +248,7 @@ final class ExtraManifests {
     Optional<String> text = YamlSource.read(path, name, YamlLimits.MANIFESTS, own);
     List<YamlNode> documents =
         text.map(t -> YamlReader.readAll(name, t, YamlLimits.MANIFESTS, own)).orElse(List.of());
-    if (text.filter(t -> t.startsWith(GeneratedFileMarkers.HEADER)).isPresent()) {
+    if (text.filter(GeneratedFileMarkers::hasHeader).isPresent()) {
       own.add(
           PATCH_FAILED,
           SourceLocation.ofFile(name),

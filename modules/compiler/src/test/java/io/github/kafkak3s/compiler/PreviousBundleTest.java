@@ -203,8 +203,9 @@ class PreviousBundleTest {
     CommittedBundles damaged = onDisk.ofOtherCommit(
         "HEAD:deploy",
         Map.of(
-            "kafka/kafka-provision-configmap.yaml",
-            Optional.of(GeneratedFileMarkers.HEADER + "\ndata: [")));
+            "kafka",
+            Map.of("kafka-provision-configmap.yaml", GeneratedFileMarkers.HEADER + "\ndata: [")),
+        Map.of());
     CommittedBundles previous =
         onDisk.withParents(() -> List.of(new ParentCommit("HEAD", damaged)));
     assertTrue(compile(previous, new Findings()).isPresent());

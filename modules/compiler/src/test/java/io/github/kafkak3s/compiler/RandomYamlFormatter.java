@@ -21,8 +21,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 /**
  * Rewrites a generated file with other quotes, indentation, flow style, key order and line endings.
  */
-record RandomYamlFormatter(Random random) {
-  String format(String text) {
+public record RandomYamlFormatter(Random random) {
+  public String format(String text) {
     DumperOptions options = new DumperOptions();
     options.setIndent(2 + random.nextInt(5));
     options.setWidth(40 + random.nextInt(200));

@@ -61,10 +61,7 @@ public record CompileStep(Project project, CommittedBundles committed, CompileOp
           new OutputDirectory(project).hasBundles(findings),
           findings);
       if (!findings.hasErrors()) {
-        project
-            .log()
-            .info("No kafka.yaml in "
-                + project.paths().displayPath(project.paths().base()) + ": nothing to " + verb);
+        logMissingFile(verb);
       }
       return Optional.empty();
     }
@@ -77,6 +74,17 @@ public record CompileStep(Project project, CommittedBundles committed, CompileOp
     return KafkaCompiler.compile(
             new SourceFiles(project.paths().base(), project.file()), committed, chosen, findings)
         .flatMap(all -> selectEnvironment(all, findings));
+  }
+
+  /** A goal on the command line visits every module, and most of them have no kafka.yaml. */
+  private void logMissingFile(String verb) {
+    String message = "No kafka.yaml in %s: nothing to %s"
+        .formatted(project.paths().displayPath(project.paths().base()), verb);
+    if (project.module().isCommandLineInvocation() && !project.module().isOnlyModule()) {
+      project.log().debug(message);
+    } else {
+      project.log().info(message);
+    }
   }
 
   private Optional<Compilation> selectEnvironment(Compilation fullCompilation, Findings findings) {

@@ -2,9 +2,11 @@ package io.github.kafkak3s.compiler.plan;
 
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -35,10 +37,9 @@ public final class MarkdownPlan {
       addParagraph("**The build failed.** Do not deploy this change yet.");
       addBlock("text", message.lines().toList());
     });
+    addWarnings();
     if (report.base().isEmpty()) {
-      addParagraph(
-          "**There is no plan**, because the manifests were not compared with a deployed"
-              + " version. If the build log gives no reason, set `kafka-k3s.base` to the deployed branch.");
+      addMissingPlan();
       return;
     }
     report.groups().forEach(this::addGroup);
@@ -49,6 +50,25 @@ public final class MarkdownPlan {
               code(PlanGroup.directoriesOf(unchanged)), code(report.base().get())));
     }
     addFindings();
+  }
+
+  private void addMissingPlan() {
+    if (report.isRejected()) {
+      addParagraph("**There is no plan**, because of the errors below.");
+      addFindings();
+      return;
+    }
+    addParagraph(
+        "**There is no plan**, because the manifests were not compared with a deployed version.");
+  }
+
+  private void addWarnings() {
+    for (String warning : report.warnings()) {
+      if (!report.failure().equals(Optional.of(warning))) {
+        addParagraph("**Warning**");
+        addBlock("text", wrap("", warning));
+      }
+    }
   }
 
   private void addGroup(PlanGroup group) {
@@ -80,13 +100,21 @@ public final class MarkdownPlan {
               finding.severity().label(),
               finding.rule().id(),
               finding.rule().slug(),
-              code(finding.location().file())));
+              code(locationOf(finding))));
       List<String> lines = wrap("", finding.message());
       if (!finding.help().isEmpty()) {
         lines.addAll(wrap("", "help: " + finding.help()));
       }
       addBlock("text", lines);
     }
+  }
+
+  /** Omits the line in a deployed manifest, which the reviewer cannot open. */
+  private String locationOf(Finding finding) {
+    SourceLocation location = finding.location();
+    return report.base().isEmpty() && location.line() > 0
+        ? location.file() + ":" + location.line()
+        : location.file();
   }
 
   /** Breaks prose into lines, because a code block does not wrap. */

@@ -14,21 +14,40 @@ import java.util.Optional;
  * @param source the path of kafka.yaml
  * @param base the Git revision or the directory that has the old bundles; empty if no comparison
  *     was made, in which case there are no plans
- * @param findings the findings of the transition rules
+ * @param findings the findings of the transition rules, or the errors in kafka.yaml
  * @param failure the message with which the goal failed
+ * @param warnings doubts about the base, or the reason why no comparison was made
  */
 public record PlanReport(
     String source,
     Optional<String> base,
     List<Plan> plans,
     List<Finding> findings,
-    Optional<String> failure) {
+    Optional<String> failure,
+    List<String> warnings) {
+  public PlanReport(
+      String source,
+      Optional<String> base,
+      List<Plan> plans,
+      List<Finding> findings,
+      Optional<String> failure) {
+    this(source, base, plans, findings, failure, List.of());
+  }
+
   public static PlanReport notCompared(String source) {
     return new PlanReport(source, Optional.empty(), List.of(), List.of(), Optional.empty());
   }
 
   public PlanReport withFailure(String message) {
-    return new PlanReport(source, base, plans, findings, Optional.of(message.strip()));
+    return new PlanReport(source, base, plans, findings, Optional.of(message.strip()), warnings);
+  }
+
+  public PlanReport withFindings(List<Finding> otherFindings) {
+    return new PlanReport(source, base, plans, otherFindings, failure, warnings);
+  }
+
+  public PlanReport withWarnings(List<String> messages) {
+    return new PlanReport(source, base, plans, findings, failure, messages);
   }
 
   /** Returns whether a transition rule rejects the change. */

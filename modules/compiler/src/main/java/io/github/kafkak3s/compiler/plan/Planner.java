@@ -6,12 +6,12 @@ import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.transition.ComparisonListener;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.manifests.bundle.Equivalence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,8 +52,8 @@ public final class Planner implements ComparisonListener {
   }
 
   @Override
-  public void clusterMoved(String directory, String formerDirectory) {
-    Detail move = Detail.changed("directory", Optional.of(formerDirectory), Optional.of(directory));
+  public void clusterMoved(String directory, String from, String to) {
+    Detail move = Detail.changed("directory", Optional.of(from), Optional.of(to));
     add(directory, List.of(clusterChange(Section.CLUSTER, Action.CHANGE, move)));
   }
 
@@ -68,7 +68,9 @@ public final class Planner implements ComparisonListener {
     add(directory, changes);
   }
 
-  /** Lists the files if no effect was found, so that a plan is empty only for equal bundles. */
+  /**
+   * Lists the files if no effect was found, so that a plan is empty only for equivalent bundles.
+   */
   @Override
   public void filesChanged(
       String directory, Map<String, String> before, Map<String, String> after) {
@@ -77,7 +79,8 @@ public final class Planner implements ComparisonListener {
     }
     List<Change> changes = new ArrayList<>();
     for (String file : Keys.union(before, after)) {
-      if (!Objects.equals(before.get(file), after.get(file))) {
+      boolean isInBoth = before.containsKey(file) && after.containsKey(file);
+      if (!isInBoth || !Equivalence.haveSameObjects(before.get(file), after.get(file))) {
         Action action = Action.of(before.containsKey(file), after.containsKey(file));
         changes.add(Change.named(Section.OBJECTS, action, Subject.FILE, file, List.of()));
       }

@@ -14,7 +14,9 @@ import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
@@ -34,6 +36,9 @@ import java.util.stream.Stream;
  * throws {@link UnusableBundleException}. This class is not thread-safe.
  */
 public final class BundleFiles {
+  /** The end of the name of a StatefulSet's file. */
+  public static final String STATEFUL_SET_SUFFIX = "-statefulset.yaml";
+
   private static final String RESTORE_HELP =
       "restore this file from Git, because generate compares the new manifests with it. If the"
           + " cluster was never deployed, you can delete the file instead";
@@ -55,6 +60,40 @@ public final class BundleFiles {
 
   public static BundleFiles of(Bundle bundle) {
     return new BundleFiles(bundle.directory(), bundle.files());
+  }
+
+  /**
+   * Selects the generated files among the YAML files of a directory. A formatter can remove the
+   * header, so the manifests that the kustomization of a generated cluster lists count too.
+   */
+  public static BundleFiles ofGeneratedFiles(String directory, Map<String, String> texts) {
+    Map<String, String> generated = new TreeMap<>(texts);
+    generated
+        .entrySet()
+        .removeIf(file -> !GeneratedFileMarkers.hasHeader(file.getValue())
+            && !isAppliedWithCluster(file.getKey(), texts));
+    return new BundleFiles(directory, generated);
+  }
+
+  private static boolean isAppliedWithCluster(String file, Map<String, String> texts) {
+    boolean isListed = file.equals(Bundle.KUSTOMIZATION)
+        || texts.getOrDefault(Bundle.KUSTOMIZATION, "").contains(file);
+    return isListed
+        && texts.get(file).contains("apiVersion")
+        && texts.entrySet().stream()
+            .anyMatch(each -> each.getKey().endsWith(STATEFUL_SET_SUFFIX)
+                && each.getValue().contains(KafkaCluster.CLUSTER_NAME_LABEL));
+  }
+
+  /** Returns {@code namespace/name} of the cluster, or empty if no StatefulSet has its label. */
+  public Optional<String> clusterIdentity() {
+    for (K8sObject set : objectsOfKind("StatefulSet")) {
+      String cluster = set.labels().get(KafkaCluster.CLUSTER_NAME_LABEL);
+      if (cluster != null) {
+        return Optional.of(set.namespace() + "/" + cluster);
+      }
+    }
+    return Optional.empty();
   }
 
   public Map<String, String> texts() {

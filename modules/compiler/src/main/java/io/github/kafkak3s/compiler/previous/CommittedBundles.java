@@ -8,7 +8,6 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlSource;
-import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,22 +29,28 @@ import java.util.function.Supplier;
 public final class CommittedBundles {
   /** No bundles, as in a new project. */
   public static final CommittedBundles NONE =
-      new CommittedBundles(Optional.empty(), "", Map.of(), List::of);
+      new CommittedBundles(Optional.empty(), "", Optional.of(Map.of()), Map.of(), List::of);
 
   private final Optional<Path> output;
   private final String name;
-  private final Map<String, Optional<String>> changedFiles;
+
+  /** The files of another commit, by directory and file name. Empty for the files on disk. */
+  private final Optional<Map<String, Map<String, String>>> commit;
+
+  private final Map<String, Move> moves;
   private final Supplier<List<ParentCommit>> parents;
-  private final Map<String, Optional<String>> cache = new ConcurrentHashMap<>();
+  private final Map<String, String> cache = new ConcurrentHashMap<>();
 
   private CommittedBundles(
       Optional<Path> output,
       String name,
-      Map<String, Optional<String>> changedFiles,
+      Optional<Map<String, Map<String, String>>> commit,
+      Map<String, Move> moves,
       Supplier<List<ParentCommit>> parents) {
     this.output = output;
     this.name = name;
-    this.changedFiles = changedFiles;
+    this.commit = commit;
+    this.moves = moves;
     this.parents = parents;
   }
 
@@ -56,20 +61,20 @@ public final class CommittedBundles {
    * @param name the directory's display name in findings
    */
   public static CommittedBundles of(Path output, String name) {
-    return new CommittedBundles(Optional.of(output), name, Map.of(), List::of);
+    return new CommittedBundles(Optional.of(output), name, Optional.empty(), Map.of(), List::of);
   }
 
   /**
    * Returns the bundles of another commit.
    *
    * @param name the display name of that commit's output directory
-   * @param changedFiles the files that differ from the disk, by path such as {@code kafka/x.yaml};
-   *     an empty value means that the commit lacks the file
+   * @param files all YAML files of the commit's bundles, by directory and file name. A moved bundle
+   *     is listed under its new directory
+   * @param moves the bundles that the commit has in another output directory, by new directory
    */
-  public CommittedBundles ofOtherCommit(String name, Map<String, Optional<String>> changedFiles) {
-    Map<String, Optional<String>> ofBundles = new TreeMap<>(changedFiles);
-    ofBundles.keySet().removeIf(file -> file.split("/", -1).length != 2);
-    return new CommittedBundles(output, name, ofBundles, List::of);
+  public CommittedBundles ofOtherCommit(
+      String name, Map<String, Map<String, String>> files, Map<String, Move> moves) {
+    return new CommittedBundles(output, name, Optional.of(files), moves, List::of);
   }
 
   /**
@@ -78,7 +83,12 @@ public final class CommittedBundles {
    * @param reader called at most once, and only if needed; returns no commits without Git
    */
   public CommittedBundles withParents(Supplier<List<ParentCommit>> reader) {
-    return new CommittedBundles(output, name, changedFiles, new Memoized<>(reader));
+    return new CommittedBundles(output, name, commit, moves, new Memoized<>(reader));
+  }
+
+  /** Returns the move that has brought a bundle from another output directory. */
+  public Optional<Move> moveOf(String directory) {
+    return Optional.ofNullable(moves.get(directory));
   }
 
   /** Returns whether the next commit is a {@code git revert}. */
@@ -99,13 +109,11 @@ public final class CommittedBundles {
    */
   public List<String> obsoleteDirectories(Set<String> currentDirectories) {
     Set<String> names = new TreeSet<>();
-    changedFiles.forEach((file, text) -> {
-      if (text.isPresent()) {
-        names.add(file.substring(0, file.indexOf('/')));
-      }
-    });
     try {
-      names.addAll(list(output.filter(Files::isDirectory), CommittedBundles::isRealDirectory));
+      names.addAll(
+          commit.isPresent()
+              ? commit.get().keySet()
+              : list(output.filter(Files::isDirectory), CommittedBundles::isRealDirectory));
     } catch (IOException e) {
       // Ignore the error here, because it is reported when the files are compared or written.
       return List.of();
@@ -115,7 +123,9 @@ public final class CommittedBundles {
   }
 
   public String displayNameOf(String directory) {
-    return name + "/" + directory;
+    return moveOf(directory)
+        .map(move -> move.revision() + ":" + move.from())
+        .orElse(name + "/" + directory);
   }
 
   /** Returns whether a file exists on disk, whether or not the plugin generated it. */
@@ -123,9 +133,9 @@ public final class CommittedBundles {
     return pathOf(directory + "/" + file).filter(Files::exists).isPresent();
   }
 
-  /** Returns the text of a generated file that has been read, given its display name. */
+  /** Returns the text of a file that has been read, given its display name. */
   public Optional<String> readByDisplayName(String displayName) {
-    return cache.getOrDefault(displayName, Optional.empty());
+    return Optional.ofNullable(cache.get(displayName));
   }
 
   /**
@@ -135,21 +145,24 @@ public final class CommittedBundles {
    */
   public BundleFiles read(String directory) {
     Map<String, String> texts = new TreeMap<>();
+    String displayName = displayNameOf(directory);
     for (String file : listManifests(directory)) {
-      String path = directory + "/" + file;
-      cache
-          .computeIfAbsent(displayNameOf(path), any -> readGeneratedFile(path))
-          .ifPresent(text -> texts.put(file, text));
+      String text = cache.computeIfAbsent(
+          displayName + "/" + file, path -> readFile(directory, file, path).replace("\r\n", "\n"));
+      texts.put(file, text);
     }
-    return new BundleFiles(displayNameOf(directory), texts);
+    return BundleFiles.ofGeneratedFiles(displayName, texts);
   }
 
   private Set<String> listManifests(String directory) {
-    Set<String> names;
+    if (commit.isPresent()) {
+      return commit.get().getOrDefault(directory, Map.of()).keySet();
+    }
     try {
-      names = list(
+      return list(
           pathOf(directory).filter(CommittedBundles::isRealDirectory),
-          file -> file.toString().endsWith(".yaml"));
+          file -> file.toString().endsWith(".yaml")
+              && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
     } catch (IOException e) {
       throw new UnusableBundleException(new Finding(
           InputRules.UNREADABLE_INPUT,
@@ -158,11 +171,6 @@ public final class CommittedBundles {
           "this directory of generated manifests cannot be read: " + YamlSource.describeError(e),
           ""));
     }
-    String prefix = directory + "/";
-    changedFiles.keySet().stream()
-        .filter(file -> file.startsWith(prefix))
-        .forEach(file -> names.add(file.substring(prefix.length())));
-    return names;
   }
 
   private static Set<String> list(Optional<Path> directory, DirectoryStream.Filter<Path> filter)
@@ -176,18 +184,14 @@ public final class CommittedBundles {
     return names;
   }
 
-  private Optional<String> readGeneratedFile(String file) {
-    Findings errors = new Findings();
-    Optional<String> text = changedFiles.containsKey(file)
-        ? changedFiles.get(file)
-        : pathOf(file)
-            .filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
-            .flatMap(
-                path -> YamlSource.read(path, displayNameOf(file), YamlLimits.MANIFESTS, errors));
-    if (errors.hasErrors()) {
-      throw new UnusableBundleException(errors.sorted().get(0));
+  private String readFile(String directory, String file, String displayName) {
+    if (commit.isPresent()) {
+      return commit.get().get(directory).get(file);
     }
-    return text.filter(GeneratedFileMarkers::hasHeader).map(each -> each.replace("\r\n", "\n"));
+    Findings errors = new Findings();
+    return YamlSource.read(
+            pathOf(directory + "/" + file).orElseThrow(), displayName, YamlLimits.MANIFESTS, errors)
+        .orElseThrow(() -> new UnusableBundleException(errors.sorted().get(0)));
   }
 
   private Optional<Path> pathOf(String file) {

@@ -25,7 +25,7 @@ public interface ComparisonListener {
   default void clusterRemoved(String directory) {}
 
   /** Called for a cluster that is committed in another directory. */
-  default void clusterMoved(String directory, String formerDirectory) {}
+  default void clusterMoved(String directory, String from, String to) {}
 
   /**
    * Called for two versions of a cluster, once for each side of a merge conflict.

@@ -9,6 +9,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
 
 import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.previous.Move;
 import io.github.kafkak3s.compiler.previous.UnusableBundleException;
 import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
@@ -45,6 +46,12 @@ public final class Transitions {
           + "directory, and commit. (2) Create an Application or Kustomization for the new "
           + "directory. (3) Once it is Synced or Ready, delete the old Application or "
           + "Kustomization";
+  private static final String MOVED_OUTPUT_MESSAGE =
+      "the manifests of this cluster have moved from %s to %s. The move itself does not change Kafka. "
+          + "Do not delete the Argo CD Application or Flux Kustomization, because the brokers can be "
+          + "deleted with it. After the merge, change its path to the new directory. Until then, it "
+          + "deploys no further changes";
+  private static final String EXPLAIN_GITOPS_COMMAND = "mvn kafka-k3s:explain -Dpage=gitops";
   private static final String EXPLAIN_ENVIRONMENTS_COMMAND =
       "mvn kafka-k3s:explain -Dpage=environments";
 
@@ -166,6 +173,7 @@ public final class Transitions {
       }
       return hasMoved;
     }
+    committed.moveOf(directory).ifPresent(this::reportMove);
     boolean isSame = true;
     if (!previous.hasSameObjects(BundleFiles.of(bundle))) {
       IndexedBundle after = indexCompiled(bundle.files());
@@ -181,6 +189,14 @@ public final class Transitions {
       listener.filesChanged(directory, files, bundle.files());
     }
     return isSame;
+  }
+
+  private void reportMove(Move move) {
+    breaking.addStep(
+        BROKER_REMOVED,
+        MOVED_OUTPUT_MESSAGE.formatted(move.from(), move.to()),
+        EXPLAIN_GITOPS_COMMAND);
+    listener.clusterMoved(directory, move.from(), move.to());
   }
 
   /** Searches a new bundle's text, to avoid parsing a bundle that has nothing to report. */
@@ -255,7 +271,7 @@ public final class Transitions {
                   committed.displayNameOf(directory), firstMoveInstruction(directory, after)),
               EXPLAIN_ENVIRONMENTS_COMMAND);
           formerDirectory = Optional.of(directory);
-          listener.clusterMoved(this.directory, directory);
+          listener.clusterMoved(this.directory, directory, this.directory);
           return sides.stream().allMatch(side -> compareClusterVersions(side, after));
         }
         other = Optional.of(before);

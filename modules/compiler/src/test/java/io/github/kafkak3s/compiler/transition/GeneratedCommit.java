@@ -14,10 +14,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,11 +77,8 @@ public record GeneratedCommit(Bundle bundle) {
   }
 
   public CommittedBundles asCommitted() {
-    Map<String, Optional<String>> files = new HashMap<>();
-    bundle
-        .files()
-        .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
-    return CommittedBundles.NONE.ofOtherCommit("deploy", files);
+    return CommittedBundles.NONE.ofOtherCommit(
+        "deploy", Map.of(bundle.directory(), bundle.files()), Map.of());
   }
 
   private static GeneratedCommit generate(CommittedBundles committed, String spec) {

@@ -1,11 +1,12 @@
 package io.github.kafkak3s.manifests.bundle;
 
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
+import java.util.Iterator;
+import java.util.Optional;
 
 /**
- * Identifies the files that the plugin may overwrite or delete: files that start with
- * {@link #HEADER}, and the plugin's temporary files.
+ * Identifies the files that the plugin may overwrite or delete: files that have {@link #HEADER}
+ * among their leading comments, and the plugin's temporary files.
  */
 public final class GeneratedFileMarkers {
   /**
@@ -16,18 +17,14 @@ public final class GeneratedFileMarkers {
 
   private static final String TEMPORARY_FILE_MARKER = ".kafka-k3s-tmp";
 
-  /** Editors can add a byte order mark, and YAML formatters a document start marker. */
-  private static final Pattern START =
-      Pattern.compile("\\uFEFF?(---\r?\n)?" + Pattern.quote(HEADER) + "(\r?\n|\\z)");
-
-  /** The number of bytes needed to detect the header, with both markers and its line ending. */
-  static final int HEADER_CHECK_BYTES = HEADER.length() + 10;
+  /** The number of bytes in which the header is searched. The longest licence texts fit. */
+  static final int HEADER_CHECK_BYTES = 1 << 16;
 
   private GeneratedFileMarkers() {}
 
   /**
-   * Returns whether a file starts with the header. CRLF is accepted, because Git may convert line
-   * endings on checkout ({@code core.autocrlf}).
+   * Returns whether a file has the header. Other comments can precede it, such as a licence, and so
+   * can a byte order mark and a document start marker.
    *
    * @param bytes the file's content, or at least its first {@link #HEADER_CHECK_BYTES} bytes
    */
@@ -36,7 +33,29 @@ public final class GeneratedFileMarkers {
   }
 
   public static boolean hasHeader(String text) {
-    return START.matcher(text).lookingAt();
+    return commentsAboveHeader(text).isPresent();
+  }
+
+  /**
+   * Returns the comments that precede the header, with LF line endings, or empty without a header.
+   */
+  static Optional<String> commentsAboveHeader(String text) {
+    StringBuilder comments = new StringBuilder();
+    Iterator<String> lines =
+        text.substring(text.startsWith("\uFEFF") ? 1 : 0).lines().iterator();
+    while (lines.hasNext()) {
+      String line = lines.next();
+      String content = line.strip();
+      if (content.equals(HEADER)) {
+        return Optional.of(comments.toString().stripLeading());
+      }
+      if (content.isEmpty() || content.startsWith("#")) {
+        comments.append(line).append('\n');
+      } else if (!content.equals("---")) {
+        break;
+      }
+    }
+    return Optional.empty();
   }
 
   static boolean isTemporary(String fileName) {

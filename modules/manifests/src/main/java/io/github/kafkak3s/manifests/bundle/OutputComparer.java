@@ -2,6 +2,9 @@ package io.github.kafkak3s.manifests.bundle;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +32,11 @@ final class OutputComparer {
   private final List<OutputComparison.ComparedFile> compiled = new ArrayList<>();
   private final List<OutputComparison.ComparedFile> others = new ArrayList<>();
   private String current;
+
+  private enum Format {
+    MANIFEST,
+    IMAGE_LIST
+  }
 
   OutputComparer(Path output, String displayName) {
     this.output = output;
@@ -61,7 +69,7 @@ final class OutputComparer {
     compiled.add(new OutputComparison.ComparedFile(
         images,
         imagesName,
-        stateOf(images, imagesName, generatedOutput.imageListText(), true),
+        stateOf(images, imagesName, generatedOutput.imageListText(), Format.IMAGE_LIST),
         generatedOutput.imageListText()));
     findObsoleteEntries(present, generatedOutput);
     compiled.addAll(others);
@@ -84,8 +92,9 @@ final class OutputComparer {
       String name = directoryName + "/" + file;
       String text = bundle.files().get(file);
       FileState state =
-          attributes.isPresent() ? stateOf(path, name, text, false) : FileState.MISSING;
-      compiled.add(new OutputComparison.ComparedFile(path, name, state, text));
+          attributes.isPresent() ? stateOf(path, name, text, Format.MANIFEST) : FileState.MISSING;
+      compiled.add(new OutputComparison.ComparedFile(
+          path, name, state, state == FileState.EDITED ? withKeptComments(path, text) : text));
       if (!present.remove(file) && state != FileState.MISSING) {
         // Ignore case, because a case-insensitive file system may list the same file with different
         // capitalization.
@@ -142,8 +151,7 @@ final class OutputComparer {
     return attributes.isSymbolicLink() ? FileState.LINK : FileState.BLOCKED;
   }
 
-  private FileState stateOf(Path path, String name, String text, boolean isGeneratedByName)
-      throws IOException {
+  private FileState stateOf(Path path, String name, String text, Format format) throws IOException {
     current = name;
     Optional<BasicFileAttributes> found = readAttributes(path);
     if (found.isEmpty()) {
@@ -157,25 +165,32 @@ final class OutputComparer {
       return FileState.FOREIGN;
     }
     byte[] expected = text.getBytes(StandardCharsets.UTF_8);
-    if (attributes.size() != expected.length) {
-      // Also accept CRLF line endings, because Git for Windows converts to them on checkout.
-      expected = text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
+    if (attributes.size() == expected.length && Arrays.equals(Files.readAllBytes(path), expected)) {
+      return FileState.UNCHANGED;
     }
-    boolean isEqual =
-        attributes.size() == expected.length && Arrays.equals(Files.readAllBytes(path), expected);
-    return isEqual
-        ? FileState.UNCHANGED
-        : stateOfChangedFile(readHeaderBytes(path), isGeneratedByName);
+    Optional<String> onDisk = YamlSource.read(path, name, YamlLimits.MANIFESTS, new Findings());
+    if (format == Format.IMAGE_LIST) {
+      return onDisk.isPresent() && Equivalence.haveSameImages(onDisk.get(), text)
+          ? FileState.UNCHANGED
+          : FileState.EDITED;
+    }
+    if (onDisk.isPresent()
+        && Equivalence.haveSameObjects(onDisk.get().replace("\r\n", "\n"), text)) {
+      return FileState.UNCHANGED;
+    }
+    // An empty file is safe to overwrite, and a power failure can leave a generated file empty.
+    byte[] start = readHeaderBytes(path);
+    return start.length == 0 || GeneratedFileMarkers.hasHeader(start)
+        ? FileState.EDITED
+        : FileState.FOREIGN;
   }
 
   /**
-   * Classifies a file whose content differs from the compiled content as edited or user-owned. An
-   * empty file counts as edited, because it is safe to overwrite and a power failure can leave a
-   * generated file empty.
+   * Returns the new text of a file below the comments that precede its header, such as a licence.
    */
-  private static FileState stateOfChangedFile(byte[] bytes, boolean isGeneratedByName) {
-    boolean ours = isGeneratedByName || bytes.length == 0 || GeneratedFileMarkers.hasHeader(bytes);
-    return ours ? FileState.EDITED : FileState.FOREIGN;
+  private static String withKeptComments(Path path, String text) throws IOException {
+    String start = new String(readHeaderBytes(path), StandardCharsets.UTF_8);
+    return GeneratedFileMarkers.commentsAboveHeader(start).orElse("") + text;
   }
 
   /**

@@ -15,7 +15,7 @@ public record OutputComparison(List<ComparedFile> files) {
    * The comparison result for one file or directory.
    *
    * @param name the path to show in messages: relative to the project, with {@code /} as separator
-   * @param compiledText the compiled content, or an empty string if the file is not part of the
+   * @param compiledText the content to write, or an empty string if the file is not part of the
    *     compiled output
    */
   public record ComparedFile(Path path, String name, FileState state, String compiledText) {}

@@ -45,7 +45,6 @@ public record BaseCommit(Map<String, String> environment) {
       "GITLAB_CI|CI_MERGE_REQUEST_.*", "Set the variable GIT_DEPTH: 0 in .gitlab-ci.yml",
       "TF_BUILD", "Set fetchDepth: 0 in the checkout step");
 
-  private static final String HEAD = "HEAD";
   private static final String BRANCH_REF_PREFIX = "refs/heads/";
   private static final Pattern COMMIT = Pattern.compile("(?!0+$)[0-9a-f]{40,64}");
 
@@ -56,65 +55,80 @@ public record BaseCommit(Map<String, String> environment) {
             .anyMatch(value -> !value.equals("false"));
   }
 
-  /**
-   * Returns the base as a Git revision. Returns empty outside CI, or if the CI system does not
-   * provide it.
-   */
-  public Optional<String> find() {
+  /** Returns the base, or empty outside CI or if the CI system does not provide it. */
+  public Optional<Base> find() {
     return firstEnvironmentValue(BASE_COMMIT_VARIABLES)
-        .or(() -> firstEnvironmentValue(TARGET_BRANCH_VARIABLES).map(BaseCommit::remoteBranchName))
+        .map(Base::target)
+        .or(() -> firstEnvironmentValue(TARGET_BRANCH_VARIABLES).map(BaseCommit::remoteBranch))
         .or(this::findDroneBase)
         .or(this::findGitHubBase)
-        .or(() ->
-            findBranchBuildBase("CI_COMMIT_BRANCH", "CI_DEFAULT_BRANCH", "CI_COMMIT_BEFORE_SHA"))
+        .or(this::findGitLabBase)
         // Buildkite does not provide the commit before a push, so use HEAD~1 on the default branch.
         .or(() -> environmentValue("BUILDKITE_PIPELINE_DEFAULT_BRANCH")
             .map(main -> main.equals(environment.get("BUILDKITE_BRANCH"))
-                ? "HEAD~1"
-                : remoteBranchName(main)))
-        .or(() -> environmentValue("BRANCH_IS_PRIMARY") // Set by Jenkins.
-            .filter("true"::equals)
-            .map(primary -> previousCommitOrHead(environmentValue("GIT_PREVIOUS_COMMIT"))));
+                ? Base.target("HEAD~1")
+                : remoteBranch(main)))
+        .or(this::findJenkinsBase);
   }
 
-  private Optional<String> findDroneBase() {
-    return environmentValue("DRONE_BUILD_EVENT").filter("push"::equals).isPresent()
-        ? findBranchBuildBase("DRONE_BRANCH", "DRONE_REPO_BRANCH", "DRONE_COMMIT_BEFORE")
-        : environmentValue("DRONE_TARGET_BRANCH").map(BaseCommit::remoteBranchName);
+  private Optional<Base> findDroneBase() {
+    return hasValue("DRONE_BUILD_EVENT", "push")
+        ? findBranchBuildBase(
+            "DRONE_BRANCH",
+            environmentValue("DRONE_REPO_BRANCH"),
+            beforePush(environmentValue("DRONE_COMMIT_BEFORE"), Base.FIRST_PUSH))
+        : environmentValue("DRONE_TARGET_BRANCH").map(BaseCommit::remoteBranch);
   }
 
   /** Reads the base from the JSON event file of a GitHub Actions run. */
-  private Optional<String> findGitHubBase() {
-    String name = environmentValue("GITHUB_EVENT_NAME").orElse("");
-    if (name.equals("schedule")) {
+  private Optional<Base> findGitHubBase() {
+    if (hasValue("GITHUB_EVENT_NAME", "schedule")) {
       // A scheduled run always builds the default branch, so HEAD is already deployed.
-      return Optional.of(HEAD);
+      return Optional.of(Base.HEAD);
     }
-    return environmentValue("GITHUB_EVENT_PATH")
-        .flatMap(BaseCommit::readFile)
-        // GitHub does not set GITHUB_BASE_REF in a merge queue, so read base_sha from the event.
-        .flatMap(event -> name.equals("merge_group")
-            ? findJsonField(event, "base_sha")
-            : findJsonField(event, "default_branch")
-                .map(main -> chooseBase(
-                    environmentValue("GITHUB_REF_NAME"), main, findJsonField(event, "before"))));
+    String event =
+        environmentValue("GITHUB_EVENT_PATH").flatMap(BaseCommit::readFile).orElse("");
+    if (hasValue("GITHUB_EVENT_NAME", "merge_group")) {
+      // GitHub does not set GITHUB_BASE_REF in a merge queue.
+      return findJsonField(event, "base_sha").map(Base::target);
+    }
+    Base fallback = hasValue("GITHUB_EVENT_NAME", "push") ? Base.FIRST_PUSH : Base.HEAD;
+    return findBranchBuildBase(
+        "GITHUB_REF_NAME",
+        findJsonField(event, "default_branch"),
+        beforePush(findJsonField(event, "before"), fallback));
   }
 
-  private Optional<String> findBranchBuildBase(String branch, String main, String before) {
-    return environmentValue(main)
-        .map(name -> chooseBase(environmentValue(branch), name, environmentValue(before)));
+  private Optional<Base> findGitLabBase() {
+    Base fallback = hasValue("CI_PIPELINE_SOURCE", "push") ? Base.FIRST_PUSH : Base.HEAD;
+    return findBranchBuildBase(
+        "CI_COMMIT_BRANCH",
+        environmentValue("CI_DEFAULT_BRANCH"),
+        beforePush(environmentValue("CI_COMMIT_BEFORE_SHA"), fallback));
   }
 
-  private static String chooseBase(Optional<String> branch, String main, Optional<String> before) {
-    return branch.equals(Optional.of(main)) ? previousCommitOrHead(before) : remoteBranchName(main);
+  /** The first build of a job has no base, although the branch may have been deployed for long. */
+  private Optional<Base> findJenkinsBase() {
+    if (!hasValue("BRANCH_IS_PRIMARY", "true")) {
+      return Optional.empty();
+    }
+    return toBase(Base.Kind.LAST_PASSED, environmentValue("GIT_PREVIOUS_SUCCESSFUL_COMMIT"))
+        .or(() -> toBase(Base.Kind.BEFORE_PUSH, environmentValue("GIT_PREVIOUS_COMMIT")));
   }
 
-  /**
-   * Returns the commit that the branch pointed to before a push. If there is none, returns HEAD,
-   * which is assumed to be deployed already.
-   */
-  private static String previousCommitOrHead(Optional<String> commit) {
-    return commit.filter(sha -> COMMIT.matcher(sha).matches()).orElse(HEAD);
+  private Optional<Base> findBranchBuildBase(
+      String branchVariable, Optional<String> defaultBranch, Base baseOfDefaultBranch) {
+    return defaultBranch.map(
+        main -> hasValue(branchVariable, main) ? baseOfDefaultBranch : remoteBranch(main));
+  }
+
+  /** Returns the commit that the branch pointed to before a push, or else a fallback. */
+  private static Base beforePush(Optional<String> commit, Base fallback) {
+    return toBase(Base.Kind.BEFORE_PUSH, commit).orElse(fallback);
+  }
+
+  private static Optional<Base> toBase(Base.Kind kind, Optional<String> commit) {
+    return commit.filter(COMMIT.asMatchPredicate()).map(id -> new Base(kind, id));
   }
 
   /**
@@ -129,11 +143,15 @@ public record BaseCommit(Map<String, String> environment) {
     return "";
   }
 
-  private static String remoteBranchName(String branch) {
-    return "origin/"
-        + (branch.startsWith(BRANCH_REF_PREFIX)
-            ? branch.substring(BRANCH_REF_PREFIX.length())
-            : branch);
+  private static Base remoteBranch(String branch) {
+    String name = branch.startsWith(BRANCH_REF_PREFIX)
+        ? branch.substring(BRANCH_REF_PREFIX.length())
+        : branch;
+    return Base.target("origin/" + name);
+  }
+
+  private boolean hasValue(String variable, String value) {
+    return value.equals(environment.get(variable));
   }
 
   private Optional<String> firstEnvironmentValue(List<String> names) {

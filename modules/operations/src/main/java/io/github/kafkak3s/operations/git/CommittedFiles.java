@@ -2,8 +2,9 @@ package io.github.kafkak3s.operations.git;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** Finds out whether a file may have been deployed. */
+/** Finds out whether files are in Git, and so may have been deployed. */
 public final class CommittedFiles {
   private CommittedFiles() {}
 
@@ -20,5 +21,25 @@ public final class CommittedFiles {
         .runForOutput("status", "--porcelain", "--", file.getFileName().toString())
         .filter(status -> status.startsWith("??") || status.startsWith("A"))
         .isEmpty();
+  }
+
+  /** Returns the files at or below a directory that {@code git add} skips, as relative paths. */
+  public static List<String> findIgnored(Path directory) {
+    if (!GitCheckout.isWorkingTree(directory)) {
+      return List.of();
+    }
+    return new Git(directory)
+        .runForOutput("ls-files", "-z", "--others", "--ignored", "--exclude-standard")
+        .map(names -> List.of(names.split("\0")))
+        .orElse(List.of());
+  }
+
+  /** Returns whether {@code git add} skips a file. */
+  public static boolean isIgnored(Path file) {
+    Path directory = file.toAbsolutePath().getParent();
+    return GitCheckout.isWorkingTree(directory)
+        && new Git(directory)
+            .runForOutput("check-ignore", "--", file.getFileName().toString())
+            .isPresent();
   }
 }

@@ -26,12 +26,17 @@ public record GitCheckout(String prefix, String url, String branch) {
 
   /** Returns whether a directory is inside a Git working tree, without running Git. */
   public static boolean isWorkingTree(Path directory) {
-    for (Path each = directory.toAbsolutePath(); each != null; each = each.getParent()) {
+    return Files.isDirectory(directory) && findRoot(directory).isPresent();
+  }
+
+  /** Returns the nearest directory at or above a path that has a {@code .git} entry. */
+  public static Optional<Path> findRoot(Path path) {
+    for (Path each = path.toAbsolutePath(); each != null; each = each.getParent()) {
       if (Files.exists(each.resolve(".git"))) {
-        return Files.isDirectory(directory);
+        return Optional.of(each);
       }
     }
-    return false;
+    return Optional.empty();
   }
 
   /**

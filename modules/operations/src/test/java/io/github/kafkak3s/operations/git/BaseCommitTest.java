@@ -57,18 +57,29 @@ class BaseCommitTest {
         "f".repeat(40), gitHubVariables(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
-  /**
-   * There is no previous commit in the first build, or in a build that was not triggered by a push.
-   */
+  /** There is no previous commit in a build that was not triggered by a push. */
   @Test
   void usesHeadWhenThereIsNoPreviousCommit() {
     assertBase("HEAD", gitLabVariables("main", NULL_COMMIT_HASH));
-    assertBase("HEAD", Map.of("BRANCH_IS_PRIMARY", "true"));
     assertBase("HEAD", Map.of("GITHUB_EVENT_NAME", "schedule"));
   }
 
+  @Test
+  void prefersLastSuccessfulBuildOnJenkins() {
+    Map<String, String> variables = Map.of(
+        "BRANCH_IS_PRIMARY",
+        "true",
+        "GIT_PREVIOUS_SUCCESSFUL_COMMIT",
+        COMMIT,
+        "GIT_PREVIOUS_COMMIT",
+        "f".repeat(40));
+    assertEquals(
+        Optional.of(new Base(Base.Kind.LAST_PASSED, COMMIT)), new BaseCommit(variables).find());
+    assertEquals(Optional.empty(), new BaseCommit(Map.of("BRANCH_IS_PRIMARY", "true")).find());
+  }
+
   private static void assertBase(String expected, Map<String, String> environment) {
-    assertEquals(Optional.of(expected), new BaseCommit(environment).find());
+    assertEquals(Optional.of(expected), new BaseCommit(environment).find().map(Base::revision));
     assertEquals(true, new BaseCommit(environment).isCiBuild());
   }
 

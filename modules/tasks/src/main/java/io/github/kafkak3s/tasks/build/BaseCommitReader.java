@@ -1,8 +1,13 @@
 package io.github.kafkak3s.tasks.build;
 
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.operations.git.Base;
 import io.github.kafkak3s.operations.git.BaseCommit;
-import io.github.kafkak3s.operations.git.ChangedFiles;
-import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.operations.git.DeployedCommits;
+import io.github.kafkak3s.operations.git.GitException;
+import io.github.kafkak3s.tasks.OutputDirectory;
+import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.util.Optional;
 
@@ -12,54 +17,71 @@ import java.util.Optional;
  * @param configuredBase the base commit set by the user; if empty, it is taken from the CI
  *     environment
  */
-record BaseCommitReader(
-    CompileStep step, Optional<String> configuredBase, BaseCommit ciBaseCommit) {
+record BaseCommitReader(Project project, Optional<String> configuredBase, BaseCommit ci) {
+  private static final String NO_BASE =
+      "the CI environment does not identify that commit. Set -Dkafka-k3s.base to the"
+          + " branch that is deployed, such as origin/main. In builds of that branch"
+          + " itself, use HEAD~1";
+
+  Optional<Base> base() {
+    return configuredBase.map(Base::configured).or(ci::find);
+  }
+
+  /** Returns whether the build is meant to have a base, unlike a developer's local build. */
+  boolean expectsBase() {
+    return configuredBase.isPresent() || ci.isCiBuild();
+  }
+
+  /** Reads the bundles of the build's base. */
+  Deployment read(Compilation compilation) {
+    return base()
+        .map(base -> read(base, compilation))
+        .orElseGet(() -> unknown("the deployed commit", NO_BASE));
+  }
+
+  Deployment read(Base base, Compilation compilation) {
+    try {
+      DeployedCommits deployed =
+          DeployedCommits.resolve(base, ci, project.file().getParent(), project.outputDirectory());
+      return readBundles(base, deployed, compilation);
+    } catch (GitException e) {
+      return unknown(base.revision(), e.getMessage());
+    }
+  }
+
   /**
-   * Returns the bundles of the base commit. If that is not possible, fails when the user set the
-   * base commit explicitly, and otherwise logs a warning in CI.
+   * Reports a skipped comparison: as a failure if the user has set the base or requires the
+   * comparison, and otherwise as a warning in CI.
    */
-  Optional<DeployedBundles> read() throws TaskFailureException {
-    Optional<String> base = revision();
-    if (base.isEmpty()) {
-      if (ciBaseCommit.isCiBuild()) {
-        String problem =
-            "the CI environment does not identify that commit. Set -Dkafka-k3s.base to the"
-                + " branch that is deployed, such as origin/main. In builds of that branch"
-                + " itself, use HEAD~1";
-        step.project().log().warn(comparisonSkippedMessage("the deployed commit", problem));
+  void reportSkipped(Deployment.Unknown unknown, boolean isRequired) throws TaskFailureException {
+    if (isRequired || configuredBase.isPresent()) {
+      throw new TaskFailureException(unknown.message());
+    }
+    if (ci.isCiBuild()) {
+      project.log().warn(unknown.message());
+    }
+  }
+
+  private DeployedBundles readBundles(Base base, DeployedCommits deployed, Compilation compilation)
+      throws GitException {
+    if (deployed.commits().isEmpty()) {
+      return DeployedBundles.withoutCommit(base.revision(), CommittedBundles.NONE);
+    }
+    try {
+      return BundleLocator.locate(project, CurrentClusters.of(compilation), deployed);
+    } catch (GitException e) {
+      // HEAD is the documented way to turn the comparison off, so it must work without manifests.
+      if (base.kind() == Base.Kind.LAST_COMMIT) {
+        return DeployedBundles.withoutCommit(
+            project.outputDisplayPath(), new OutputDirectory(project).bundles());
       }
-      return Optional.empty();
+      throw e;
     }
-    ChangedFiles difference = differenceFrom(base.get());
-    if (difference.problem().isEmpty()) {
-      return Optional.of(DeployedBundles.inRevision(step, base.get(), difference));
-    }
-    String message = comparisonSkippedMessage(base.get(), difference.problem().get());
-    if (configuredBase.isPresent()) {
-      throw new TaskFailureException(message);
-    }
-    step.project().log().warn(message);
-    return Optional.empty();
   }
 
-  Optional<String> revision() {
-    return configuredBase.or(ciBaseCommit::find);
-  }
-
-  /** Returns the bundles of a revision, or empty without a message if Git cannot provide them. */
-  Optional<DeployedBundles> tryToRead(String revision) {
-    return Optional.of(differenceFrom(revision))
-        .filter(difference -> difference.problem().isEmpty())
-        .map(difference -> DeployedBundles.inRevision(step, revision, difference));
-  }
-
-  private ChangedFiles differenceFrom(String revision) {
-    return ChangedFiles.of(
-        step.project().outputDirectory(), revision, ciBaseCommit.historyAdvice());
-  }
-
-  private String comparisonSkippedMessage(String commit, String problem) {
-    return "%s is not compared with %s, so a change that stops Kafka would go unnoticed. The reason is that %s"
-        .formatted(step.project().outputDisplayPath(), commit, problem);
+  private Deployment unknown(String commit, String reason) {
+    return new Deployment.Unknown(
+        "%s is not compared with %s, so a change that stops Kafka would go unnoticed. The reason is that %s"
+            .formatted(project.outputDisplayPath(), commit, reason));
   }
 }

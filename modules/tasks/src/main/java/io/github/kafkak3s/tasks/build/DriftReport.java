@@ -2,6 +2,7 @@ package io.github.kafkak3s.tasks.build;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.manifests.bundle.FileState;
+import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.OutputComparison.ComparedFile;
 import io.github.kafkak3s.tasks.OutputDirectory;
@@ -47,9 +48,15 @@ record DriftReport(Project project) {
         .store()
         .diff(comparison, MAX_DIFF_LINES)
         .forEach(project.log()::error);
+    if (new SourceHistory(project).onlySourcesHaveChanged(compilation)) {
+      String cause = "%s or a file that it includes has changed since the manifests were generated"
+          .formatted(project.kafkaYamlDisplayPath());
+      return driftSummary(drift, cause);
+    }
     List<String> fields = EditedManifests.findEditedFields(
         project.relativeOutputPath(), project.paths().modulePrefix(), compilation, drift);
-    return driftSummary(drift) + (fields.isEmpty() ? "" : editedFieldsHint(fields));
+    return driftSummary(drift, countByState(drift))
+        + (fields.isEmpty() ? "" : editedFieldsHint(fields));
   }
 
   /**
@@ -62,27 +69,36 @@ record DriftReport(Project project) {
   }
 
   /**
-   * Returns the failure message, which lists the number of files in each state, the files to remove
-   * manually and the command to run. The message starts with a line break because Maven prints a
-   * long prefix before it.
+   * Returns the failure message, which gives the cause, the files to remove manually and the
+   * command to run. The message starts with a line break because Maven prints a long prefix before
+   * it.
    */
-  private String driftSummary(List<ComparedFile> drift) {
-    Map<FileState, Long> counts = drift.stream()
-        .collect(Collectors.groupingBy(ComparedFile::state, TreeMap::new, Collectors.counting()));
-    List<String> words = new ArrayList<>();
-    counts.forEach(
-        (state, count) -> words.add(count + " " + state.name().toLowerCase(Locale.ROOT)));
+  private String driftSummary(List<ComparedFile> drift, String cause) {
     StringBuilder summary = new StringBuilder("\n%s is out of date with %s: %s"
-        .formatted(
-            project.outputDisplayPath(), project.kafkaYamlDisplayPath(), String.join(", ", words)));
+        .formatted(project.outputDisplayPath(), project.kafkaYamlDisplayPath(), cause));
     drift.stream()
         .filter(item -> !STATES_REPAIRED_BY_GENERATE.contains(item.state()))
         .limit(MAX_LISTED_FILES)
         .forEach(
             item -> summary.append("\nRemove or move " + project.paths().displayPath(item.path())));
+    if (drift.stream().anyMatch(item -> item.state() == FileState.FOREIGN)) {
+      summary
+          .append(
+              "\nIf a formatter has removed the header from a generated file, keep the file and make this its first line instead:\n")
+          .append(GeneratedFileMarkers.HEADER);
+    }
     if (drift.stream().anyMatch(item -> STATES_REPAIRED_BY_GENERATE.contains(item.state()))) {
       summary.append("\nRun: ").append(project.generateCommandLine());
     }
     return summary.toString();
+  }
+
+  private static String countByState(List<ComparedFile> drift) {
+    Map<FileState, Long> counts = drift.stream()
+        .collect(Collectors.groupingBy(ComparedFile::state, TreeMap::new, Collectors.counting()));
+    List<String> words = new ArrayList<>();
+    counts.forEach(
+        (state, count) -> words.add(count + " " + state.name().toLowerCase(Locale.ROOT)));
+    return String.join(", ", words);
   }
 }

@@ -9,6 +9,7 @@ import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
 import io.github.kafkak3s.operations.git.GitCheckout;
 import io.github.kafkak3s.tasks.DiskSpaceNotices;
+import io.github.kafkak3s.tasks.IgnoredFiles;
 import io.github.kafkak3s.tasks.OutputDirectory;
 import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.ShellQuoting;
@@ -63,6 +64,7 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
     if (hasNew && GitCheckout.isWorkingTree(project.outputDirectory())) {
       log.info("Some of the files are new. Add them to Git before you commit: git add "
           + ShellQuoting.quoteIfNeeded(project.outputDisplayPath()));
+      new IgnoredFiles(project).warn(compilation);
     }
     new DiskSpaceNotices(project).print(compilation);
     new UpgradeNotices(project).print(compilation);

@@ -32,7 +32,7 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
         .compileStep(CompileOptions.GENERATE.confirming(deletions.confirmations()));
     PlanStep plan = new PlanStep(project);
     try {
-      Optional<Compilation> compilation = step.compileAndPrintFindings("generate");
+      Optional<Compilation> compilation = plan.compile(step, "generate");
       if (compilation.isPresent()) {
         deletions.requireEffect(step, compilation.get());
         updateManifests(step, compilation.get(), accepted, plan);

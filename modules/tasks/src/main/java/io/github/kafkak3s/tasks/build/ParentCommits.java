@@ -3,7 +3,11 @@ package io.github.kafkak3s.tasks.build;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.previous.ParentCommit;
-import io.github.kafkak3s.operations.git.ChangedFiles;
+import io.github.kafkak3s.operations.git.DeployedCommits;
+import io.github.kafkak3s.operations.git.GitCheckout;
+import io.github.kafkak3s.operations.git.GitCommit;
+import io.github.kafkak3s.operations.git.GitException;
+import io.github.kafkak3s.operations.git.GitRepository;
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.OutputDirectory;
 import io.github.kafkak3s.tasks.Project;
@@ -18,14 +22,31 @@ record ParentCommits(Project project) {
     return new CompileStep(project, onDisk.withParents(() -> read(onDisk)), options);
   }
 
+  /** Returns no commits if Git cannot provide them. Before the first commit, all files are new. */
   private List<ParentCommit> read(CommittedBundles onDisk) {
-    List<ParentCommit> parents = new ArrayList<>();
-    boolean isReverting = ChangedFiles.isReverting(project.outputDirectory());
-    ChangedFiles.sinceParents(project.outputDirectory())
-        .forEach((id, changes) -> parents.add(new ParentCommit(
-            id,
-            onDisk.ofOtherCommit(id + ":" + project.relativeOutputPath(), changes.oldContents()),
-            isReverting)));
-    return parents;
+    if (!GitCheckout.isWorkingTree(project.outputDirectory())) {
+      return List.of();
+    }
+    try {
+      GitRepository repository =
+          GitRepository.containing(project.outputDirectory(), System.getenv());
+      List<GitCommit> commits = repository.existingCommits("HEAD", "MERGE_HEAD");
+      if (commits.isEmpty()) {
+        return List.of(new ParentCommit("", CommittedBundles.NONE));
+      }
+      boolean isReverting = !repository.existingCommits("REVERT_HEAD").isEmpty();
+      List<ParentCommit> parents = new ArrayList<>();
+      for (GitCommit commit : commits) {
+        DeployedBundles found =
+            BundleLocator.locate(project, CurrentClusters.of(onDisk), DeployedCommits.of(commit));
+        parents.add(new ParentCommit(commit.id(), found.bundles(), isReverting));
+      }
+      return parents;
+    } catch (GitException e) {
+      project
+          .log()
+          .debug("Comparing edited topics with the output directory, because " + e.getMessage());
+      return List.of();
+    }
   }
 }

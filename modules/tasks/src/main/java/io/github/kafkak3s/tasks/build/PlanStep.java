@@ -11,7 +11,9 @@ import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.compiler.transition.BootstrapCheck;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.Console;
 import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskExecutionException;
@@ -38,12 +40,40 @@ final class PlanStep {
   }
 
   /**
-   * Compares the compiled bundles with the deployed bundles, and prints the plan.
+   * Compiles kafka.yaml, prints the findings, and keeps errors for the plan files.
+   *
+   * @param verb the goal's action, used in the message "nothing to ..."
+   * @return the selected bundles, or empty if the project has no kafka.yaml and does not need one
+   */
+  Optional<Compilation> compile(CompileStep step, String verb) throws TaskFailureException {
+    Findings findings = new Findings();
+    Optional<Compilation> compilation = step.compile(verb, findings);
+    if (findings.hasErrors()) {
+      report = report.withFindings(withQualifiedCommands(findings));
+    }
+    new Console(project.module()).failOnErrors(project.fileName(), findings);
+    return compilation;
+  }
+
+  /** Keeps the reason why there is no plan for the plan files. */
+  void skip(Deployment.Unknown unknown) {
+    report = report.withWarnings(List.of(unknown.message()));
+  }
+
+  BundleChanges compareAndPrint(
+      DeployedBundles deployed, Compilation compilation, Set<String> accepted, Findings findings) {
+    BundleChanges changes = compare(deployed, compilation, accepted, findings);
+    print(compilation);
+    return changes;
+  }
+
+  /**
+   * Compares the compiled bundles with the deployed bundles, and replaces the plan.
    *
    * @param accepted the ids of the breaking changes that the user accepts
    * @param findings receives the findings of the transition rules, which the caller prints
    */
-  BundleChanges compareAndPrint(
+  BundleChanges compare(
       DeployedBundles deployed, Compilation compilation, Set<String> accepted, Findings findings) {
     Planner planner = new Planner(compilation.files());
     BundleChanges changes = Transitions.compareBundles(
@@ -55,6 +85,7 @@ final class PlanStep {
           accepted,
           findings);
     }
+    deployed.removedClusters().forEach(planner::clusterRemoved);
     ManualSteps steps = new ManualSteps(project, compilation, changes);
     Set<String> directories = new LinkedHashSet<>(compilation.files().keySet());
     if (project.compilesAllEnvironments()) {
@@ -66,19 +97,28 @@ final class PlanStep {
       plans.add(new Plan(directory, planned, steps.of(directory, planned)));
     }
     report = new PlanReport(
-        report.source(),
-        Optional.of(deployed.name()),
-        plans,
-        findings.sorted().stream().map(project.module()::qualifyCommands).toList(),
-        Optional.empty());
+            report.source(),
+            Optional.of(deployed.name()),
+            plans,
+            withQualifiedCommands(findings),
+            Optional.empty())
+        .withWarnings(deployed.warnings());
+    return changes;
+  }
+
+  void print(Compilation compilation) {
+    report.warnings().forEach(project.log()::warn);
     for (ConsolePlan.Line line : ConsolePlan.format(report, markdownDisplayPath())) {
       Console.logAtSeverity(project.log(), line.severity(), line.text());
     }
     // The compiler's notes are about the cluster and its users, and are the same in every run.
-    if (plans.stream().anyMatch(PlanStep::changesMoreThanTopics)) {
+    if (report.plans().stream().anyMatch(PlanStep::changesMoreThanTopics)) {
       compilation.notes().forEach(project.log()::info);
     }
-    return changes;
+  }
+
+  private List<Finding> withQualifiedCommands(Findings findings) {
+    return findings.sorted().stream().map(project.module()::qualifyCommands).toList();
   }
 
   boolean hasChanges() {

@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import io.github.kafkak3s.operations.git.Base;
 import io.github.kafkak3s.operations.git.BaseCommit;
 import io.github.kafkak3s.tasks.CompileStep;
 import io.github.kafkak3s.tasks.GoalParameters;
@@ -29,7 +30,7 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
     CompileStep step = new ParentCommits(project).compileStep(CompileOptions.GENERATE);
     PlanStep plan = new PlanStep(project);
     try {
-      Optional<Compilation> compilation = step.compileAndPrintFindings("plan");
+      Optional<Compilation> compilation = plan.compile(step, "plan");
       if (compilation.isPresent()) {
         printPlan(step, compilation.get(), accepted, plan);
         plan.writeFiles();
@@ -44,12 +45,19 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
       CompileStep step, Compilation compilation, Set<String> accepted, PlanStep plan)
       throws TaskFailureException {
     Project project = step.project();
-    Optional<DeployedBundles> found = findDeployedBundles(step);
-    if (found.isEmpty()) {
+    BaseCommitReader reader =
+        new BaseCommitReader(project, Optional.ofNullable(base), new BaseCommit(variables));
+    // In CI, HEAD cannot replace a missing base, because HEAD has the change.
+    Deployment deployment = reader.expectsBase()
+        ? reader.read(compilation)
+        : lastCommitOrDisk(reader, step, compilation);
+    if (deployment instanceof Deployment.Unknown unknown) {
+      plan.skip(unknown);
+      reader.reportSkipped(unknown, /* isRequired= */ false);
       project.log().warn("There is no plan for " + project.kafkaYamlDisplayPath());
       return;
     }
-    DeployedBundles deployed = found.get();
+    DeployedBundles deployed = (DeployedBundles) deployment;
     Findings findings = new Findings();
     plan.compareAndPrint(deployed, compilation, accepted, findings);
     deployed.failOnErrors(project, findings);
@@ -66,18 +74,11 @@ public record PlanTask(String base, Set<String> accept, Map<String, String> vari
     }
   }
 
-  /**
-   * Returns empty if a CI build lacks its base. HEAD cannot replace it, because HEAD has the
-   * change.
-   */
-  private Optional<DeployedBundles> findDeployedBundles(CompileStep step)
-      throws TaskFailureException {
-    BaseCommitReader reader =
-        new BaseCommitReader(step, Optional.ofNullable(base), new BaseCommit(variables));
-    if (base != null || reader.ciBaseCommit().isCiBuild()) {
-      return reader.read();
-    }
-    return reader.tryToRead("HEAD").or(() -> Optional.of(DeployedBundles.inOutputDirectory(step)));
+  private static DeployedBundles lastCommitOrDisk(
+      BaseCommitReader reader, CompileStep step, Compilation compilation) {
+    return reader.read(Base.HEAD, compilation) instanceof DeployedBundles head
+        ? head
+        : DeployedBundles.inOutputDirectory(step);
   }
 
   private static String acceptOption(Set<String> accepted) {

@@ -32,7 +32,7 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
     CompileStep step = new CompileStep(project);
     PlanStep plan = new PlanStep(project);
     try {
-      Optional<Compilation> compilation = step.compileAndPrintFindings("upgrade");
+      Optional<Compilation> compilation = plan.compile(step, "upgrade");
       if (compilation.isPresent()) {
         upgrade(step, compilation.get(), plan);
         plan.writeFiles();

@@ -7,14 +7,19 @@ import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.operations.git.GitCheckout;
+import io.github.kafkak3s.operations.git.GitRepository;
 import io.github.kafkak3s.tasks.BuildModule;
 import io.github.kafkak3s.tasks.KafkaYaml;
 import io.github.kafkak3s.tasks.Project;
+import io.github.kafkak3s.tasks.ProjectPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,23 +49,31 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   /** Returns the page filled in for the clusters of the current build. */
   static String fillForCurrentBuild(
       String page, BuildModule invokingModule, List<Project> projects) {
-    GitCheckout checkout = GitCheckout.of(invokingModule.paths().base(), PLACEHOLDER_URL);
-    return new GitOpsPage(checkout, findClusters(invokingModule, projects, checkout))
-        .fillInClusters(page);
-  }
-
-  private static List<Cluster> findClusters(
-      BuildModule invokingModule, List<Project> projects, GitCheckout checkout) {
-    List<Cluster> clusters = new ArrayList<>();
+    Map<String, GitOpsPage> byRepository = new LinkedHashMap<>();
     for (Project project : projects) {
-      String output =
-          checkout.prefix() + invokingModule.paths().relativeToProject(project.outputDirectory());
       if (KafkaYaml.exists(project.file())) {
+        GitCheckout checkout = checkoutOf(project.outputDirectory(), invokingModule);
+        GitOpsPage repository = byRepository.computeIfAbsent(
+            checkout.url(), url -> new GitOpsPage(checkout, new ArrayList<>()));
         KafkaCompiler.compile(project.paths().base(), project.file(), new Findings())
-            .ifPresent(compiled -> addClusters(compiled, output, clusters));
+            .ifPresent(compiled -> addClusters(compiled, checkout.prefix(), repository.clusters()));
       }
     }
-    return clusters;
+    if (byRepository.isEmpty()) {
+      GitCheckout checkout = GitCheckout.of(invokingModule.paths().base(), PLACEHOLDER_URL);
+      return new GitOpsPage(checkout, List.of()).fillInClusters(page);
+    }
+    return fillIn(page, byRepository.values());
+  }
+
+  /** Returns the repository of an output directory. Without Git, the module stands for the root. */
+  private static GitCheckout checkoutOf(Path output, BuildModule invokingModule) {
+    Optional<Path> root = GitCheckout.findRoot(GitRepository.realPath(output));
+    GitCheckout checkout =
+        GitCheckout.of(root.orElse(invokingModule.paths().base()), PLACEHOLDER_URL);
+    String path = root.map(each -> ProjectPaths.relativePath(each, GitRepository.realPath(output)))
+        .orElseGet(() -> invokingModule.paths().relativeToProject(output));
+    return new GitCheckout(path.isEmpty() ? "" : path + "/", checkout.url(), checkout.branch());
   }
 
   private static void addClusters(Compilation compilation, String output, List<Cluster> clusters) {
@@ -104,10 +117,15 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
 
   /** Returns the page with its example objects repeated for each cluster. */
   String fillInClusters(String page) {
+    return fillIn(page, List.of(this));
+  }
+
+  private static String fillIn(String page, Collection<GitOpsPage> repositories) {
     return YAML_BLOCK
         .matcher(page)
-        .replaceAll(block ->
-            Matcher.quoteReplacement("```yaml\n" + repeatPerCluster(block.group(1)) + "```\n"));
+        .replaceAll(block -> Matcher.quoteReplacement(repositories.stream()
+            .map(repository -> repository.repeatPerCluster(block.group(1)))
+            .collect(Collectors.joining("---\n", "```yaml\n", "```\n"))));
   }
 
   private String repeatPerCluster(String block) {

@@ -92,11 +92,8 @@ final class LiveEdits {
    */
   private CommittedBundles runningBundle() {
     Bundle bundle = applied.compilation().bundles().get(0);
-    Map<String, Optional<String>> files = new HashMap<>();
-    bundle
-        .files()
-        .forEach((name, text) -> files.put(bundle.directory() + "/" + name, Optional.of(text)));
-    return CommittedBundles.NONE.ofOtherCommit(BASE_NAME, files);
+    return CommittedBundles.NONE.ofOtherCommit(
+        BASE_NAME, Map.of(bundle.directory(), bundle.files()), Map.of());
   }
 
   private Path runFile(String name) {

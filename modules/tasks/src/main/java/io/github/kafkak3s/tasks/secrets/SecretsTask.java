@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.secrets.UserCertificates;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.tasks.CompileStep;
+import io.github.kafkak3s.tasks.IgnoredFiles;
 import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.ShellQuoting;
 import io.github.kafkak3s.tasks.TaskFailureException;
@@ -61,6 +62,7 @@ public record SecretsTask(
       withBackup.ifPresent(cluster -> passwords.run(cluster, failures));
       output.print(bundle.directory(), log);
     }
+    new IgnoredFiles(project).warn(compilation.get());
     if (!failures.isEmpty()) {
       throw new TaskFailureException(String.join("\n", failures));
     }

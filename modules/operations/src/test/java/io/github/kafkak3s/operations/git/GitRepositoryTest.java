@@ -4,51 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Requires(Requirement.POSIX)
-class ChangedFilesTest {
-  @Test
-  void parsesOldContentOfEachFile() {
-    Map<String, Optional<String>> before = ChangedFiles.parseOldContents("""
-        diff --git a/kafka/changed.yaml b/kafka/changed.yaml
-        index e32e7f2..97d7a97 100644
-        --- a/kafka/changed.yaml
-        +++ b/kafka/changed.yaml
-        @@ -1,4 +1,3 @@
-         a: 1
-        --- old
-        -+++ b/kafka/no-name.yaml
-
-        +b: 2
-        \\ No newline at end of file
-        diff --git a/kafka/new.yaml b/kafka/new.yaml
-        new file mode 100644
-        --- /dev/null
-        +++ b/kafka/new.yaml
-        @@ -0,0 +1 @@
-        +n: 1
-        diff --git a/kafka/removed.yaml b/kafka/removed.yaml
-        deleted file mode 100644
-        --- a/kafka/removed.yaml
-        +++ /dev/null
-        @@ -1 +0,0 @@
-        -r: 1
-        """);
-    assertEquals(
-        Map.of(
-            "kafka/changed.yaml", Optional.of("a: 1\n-- old\n+++ b/kafka/no-name.yaml\n\n"),
-            "kafka/new.yaml", Optional.empty(),
-            "kafka/removed.yaml", Optional.of("r: 1\n")),
-        before);
-  }
-
+class GitRepositoryTest {
   /** Checks the message for each way in which the Git comparison can fail. */
   @Test
   void reportsWhyComparisonFailed(@TempDir Path directory) throws Exception {
@@ -83,40 +48,77 @@ class ChangedFilesTest {
   }
 
   private static String comparisonError(List<String> program, Path directory, String revision) {
-    return ChangedFiles.of(new Git(program, directory), revision, "").problem().orElse("");
+    try {
+      GitRepository.open(new Git(program, directory, Map.of())).mergeBase(revision, "");
+      return "";
+    } catch (GitException e) {
+      return e.getMessage();
+    }
   }
 
-  /** Git before 2.30 does not support {@code git diff --merge-base}. */
   @Test
-  void worksWithOldGitVersions(@TempDir Path directory) throws Exception {
+  void readsFilesAsCommitted(@TempDir Path directory) throws Exception {
     Path clone = createRepository(directory.resolve("clone"));
-    Path old = Files.writeString(directory.resolve("git"), """
-        case " $* " in *" --merge-base "*|*" --end-of-options "*) exit 129;; esac
-        exec git "$@"
+    Map<String, String> files = Map.of(
+        "a [1]/b c.yaml",
+        "b: \u00e4\n\n",
+        "a [1]/empty.yaml",
+        "",
+        "a [1]/large.yaml",
+        "#".repeat(300_000));
+    Files.createDirectory(clone.resolve("a [1]"));
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(clone.resolve(file.getKey()), file.getValue());
+    }
+    run(clone, "git add -A; git commit -qm more; git rm -rq .");
+
+    GitCommit head = GitRepository.containing(clone.resolve("a [1]"), Map.of()).commit("HEAD", "");
+
+    assertEquals(files, head.read(head.list("a [1]")));
+  }
+
+  @Test
+  void decodesFileThatFilterHasEncrypted(@TempDir Path directory) throws Exception {
+    Path clone = createRepository(directory.resolve("clone"));
+    run(clone, """
+        git config filter.crypt.clean "printf '\\\\0'; tr a-z n-za-m"
+        git config filter.crypt.smudge "tail -c +2 | tr a-z n-za-m"
+        echo 'secret.yaml filter=crypt' > .gitattributes
+        echo 'kind: plain' > secret.yaml
+        git add -A; git commit -qm secret
+        git cat-file -p HEAD:secret.yaml | grep -aq cynva
         """);
-    Files.writeString(clone.resolve("a.yaml"), "a: 2\n");
-    assertEquals(
-        new ChangedFiles(Map.of("a.yaml", Optional.of("a: 1\n")), Optional.empty()),
-        ChangedFiles.of(new Git(List.of("sh", old.toString()), clone), "HEAD", ""));
+
+    GitCommit head = GitRepository.containing(clone, Map.of()).commit("HEAD", "");
+
+    assertEquals(Map.of("secret.yaml", "kind: plain\n"), head.read(head.list("secret.yaml")));
   }
 
   private static Path createRepository(Path directory) throws Exception {
     Files.createDirectory(directory);
     Files.writeString(directory.resolve("a.yaml"), "a: 1\n");
-    Process script = new ProcessBuilder("sh", "-ec", """
-            git init -q -b main
-            git config user.name test
-            git config user.email test@example.org
-            git add a.yaml
-            git commit -qm one
-            git checkout -q --orphan unrelated
-            git commit -qm two
-            git checkout -q main
-            """)
-        .directory(directory.toFile())
-        .inheritIO()
-        .start();
-    assertEquals(0, script.waitFor());
+    run(directory, """
+        git init -q -b main
+        git config user.name test
+        git config user.email test@example.org
+        git add a.yaml
+        git commit -qm one
+        git checkout -q --orphan unrelated
+        git commit -qm two
+        git checkout -q main
+        """);
     return directory;
+  }
+
+  private static void run(Path directory, String script) throws Exception {
+    ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script)
+        .directory(directory.toFile())
+        .redirectErrorStream(true);
+    shell
+        .environment()
+        .putAll(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1"));
+    Process process = shell.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
   }
 }

@@ -1,0 +1,222 @@
+package io.github.kafkak3s.mojo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
+import java.nio.file.Files;
+import java.util.List;
+import org.apache.maven.api.plugin.testing.Basedir;
+import org.apache.maven.api.plugin.testing.MojoExtension;
+import org.apache.maven.api.plugin.testing.MojoTest;
+import org.junit.jupiter.api.Test;
+
+/** Tests which manifests {@code check} takes for deployed. */
+@Requires(Requirement.POSIX)
+@MojoTest
+@Basedir("src/test/resources/goals")
+class DeployedCommitTest extends ScriptedGitCases {
+  private static final String FILE = "app/kafka.yaml";
+  private static final String OUTPUT = "app/deploy";
+  private static final String TWO_ENVIRONMENTS =
+      KAFKA_YAML.replace("  clusterId: OpDouT4ciCIUResNV5WGfw\n", "")
+          + "environments: {prod: {}, dev: {spec: {nodePools: {kafka: {replicas: 1}}}}}\n";
+
+  /** Commits a cluster, and returns the commit's id. */
+  private String push(String text) throws Exception {
+    regenerate(FILE, OUTPUT, text);
+    return shell(".", "[ -d .git ] || init; commit; git rev-parse HEAD");
+  }
+
+  private Outcome checkPushAfter(String before) throws Exception {
+    return checkInCi(
+        FILE,
+        OUTPUT,
+        "CI_COMMIT_BRANCH",
+        "main",
+        "CI_DEFAULT_BRANCH",
+        "main",
+        "CI_PIPELINE_SOURCE",
+        "push",
+        "CI_COMMIT_BEFORE_SHA",
+        before);
+  }
+
+  @Test
+  void plansMoveOfEnvironmentsThatShareTheirName() throws Exception {
+    push(TWO_ENVIRONMENTS);
+    shell(".", "git checkout -q -b topic; git mv app infra; commit");
+
+    checkAgainst("main", "infra/kafka.yaml", "infra/deploy")
+        .passed()
+        .prints("directory app/deploy/prod -> infra/deploy/prod")
+        .prints("directory app/deploy/dev -> infra/deploy/dev")
+        .prints("change its path")
+        .omits("Deletes records");
+
+    regenerate("infra/kafka.yaml", "infra/deploy", TWO_ENVIRONMENTS.replace("prod: {}, ", ""));
+    checkAgainst("main", "infra/kafka.yaml", "infra/deploy")
+        .prints("Plan for app/deploy/prod, compared with main\n\nDeletes records");
+  }
+
+  @Test
+  void comparesNewOutputDirectoryWithTheOneLeftBehind() throws Exception {
+    push(KAFKA_YAML);
+    regenerate(FILE, "k8s", ONE_BROKER);
+
+    checkAgainst("main", FILE, "k8s")
+        .failed()
+        .prints("main:app/deploy/kafka/")
+        .prints("KK9505")
+        .omits("git restore");
+  }
+
+  @Test
+  void onlyWarnsAboutSecondClusterOfTheSameName() throws Exception {
+    push(KAFKA_YAML);
+    regenerate("staging/kafka.yaml", "staging/deploy", ONE_BROKER);
+
+    checkAgainst("main", "staging/kafka.yaml", "staging/deploy")
+        .passed()
+        .prints("app/deploy/kafka also has the cluster shop/kafka");
+  }
+
+  @Test
+  void reportsRemovalOnlyIfNoModuleHasTheClusterAnyMore() throws Exception {
+    push(KAFKA_YAML);
+    regenerate("new/kafka.yaml", "new/deploy", KAFKA_YAML.replace("shop", "billing"));
+
+    shell(".", "git mv app infra");
+    checkAgainst("main", "new/kafka.yaml", "new/deploy")
+        .passed()
+        .prints("+ cluster  new")
+        .omits("Deletes records");
+    shell(".", "rm -r infra");
+    checkAgainst("main", "new/kafka.yaml", "new/deploy").prints("Deletes records");
+  }
+
+  @Test
+  void doesNotGuessBetweenTwoMovedClustersOfTheSameName() throws Exception {
+    regenerate("lab/kafka.yaml", "lab/deploy", ONE_BROKER);
+    push(KAFKA_YAML);
+    shell(".", "git mv app one; git mv lab two");
+
+    checkAgainst("main", "two/kafka.yaml", "two/deploy")
+        .failed()
+        .prints("Move one directory per change");
+  }
+
+  @Test
+  void comparesWithBaseWhoseCommentsWereRemoved() throws Exception {
+    push(KAFKA_YAML);
+    editManifests(OUTPUT, text -> text.substring(text.indexOf('\n') + 1));
+    shell(".", "commit");
+    checkAgainst("main", FILE, OUTPUT).passed().omits("Plan for");
+
+    regenerate(FILE, OUTPUT, ONE_BROKER);
+    checkAgainst("main", FILE, OUTPUT).failed().prints("KK9505");
+  }
+
+  @Test
+  void passesRevertOfRejectedPushButNotItsRepetition() throws Exception {
+    String good = push(KAFKA_YAML);
+    String bad = push(ONE_BROKER);
+    checkPushAfter(good).failed();
+
+    String reverted = push(KAFKA_YAML);
+    checkPushAfter(bad).passed().prints("This change reverts commit " + bad.substring(0, 12));
+    assertTrue(Files.readString(directory.resolve("app/target/kafka-k3s/plan.md"))
+        .contains("This change reverts commit"));
+    checkAgainst(bad, FILE, OUTPUT).failed().prints("KK9504");
+
+    push(ONE_BROKER);
+    checkPushAfter(reverted).failed().prints("KK9505").prints("git restore");
+  }
+
+  @Test
+  void rejectsRevertThatAlsoBreaksAnotherRule() throws Exception {
+    push(KAFKA_YAML);
+    String bad = push(ONE_BROKER);
+    push(KAFKA_YAML.replace("4.3.1", "4.1.1"));
+
+    checkPushAfter(bad).failed().prints("fails this check too").omits("git restore");
+  }
+
+  @Test
+  void comparesWithLastSuccessfulBuildOnJenkins() throws Exception {
+    String good = push(KAFKA_YAML);
+    String bad = push(ONE_BROKER);
+    String[] jenkins = {
+      "BRANCH_IS_PRIMARY",
+      "true",
+      "GIT_PREVIOUS_SUCCESSFUL_COMMIT",
+      good,
+      "GIT_PREVIOUS_COMMIT",
+      bad
+    };
+    checkInCi(FILE, OUTPUT, jenkins).failed().prints("--source=" + good);
+
+    shell(".", "git revert --no-edit HEAD");
+    checkInCi(FILE, OUTPUT, jenkins).passed().omits("Plan for");
+  }
+
+  @Test
+  void rejectsForcePushThatDropsUpgrade() throws Exception {
+    push(KAFKA_YAML.replace("4.3.1", "4.2.1"));
+    String upgraded = push(KAFKA_YAML);
+    shell(".", "git reset -q --hard HEAD~1");
+
+    checkPushAfter(upgraded).failed().prints("KK9511");
+  }
+
+  @Test
+  void plansNewClusterOnFirstPush() throws Exception {
+    push(KAFKA_YAML);
+
+    checkPushAfter("0".repeat(40))
+        .passed()
+        .prints("compared with an empty branch")
+        .prints("+ cluster  new");
+  }
+
+  @Test
+  void comparesInRepositoryOfManifests() throws Exception {
+    regenerate(FILE, "config/kafka", KAFKA_YAML);
+    String app = shell("app", "init; commit; git rev-parse HEAD");
+    shell("config", "init; commit");
+    regenerate(FILE, "config/kafka", ONE_BROKER);
+    String[] gitLab = {"GITLAB_CI", "true", "CI_MERGE_REQUEST_DIFF_BASE_SHA", app};
+    checkInCi(FILE, "config/kafka", gitLab).passed().prints("kafka-k3s.base").omits("GIT_DEPTH");
+
+    shell("config", "git update-ref refs/remotes/origin/main HEAD");
+    String restore = "git -C ../config/kafka restore --source=origin/main .";
+    checkInCi(FILE, "config/kafka", gitLab).failed().prints("KK9505").prints(restore);
+    shell("app", restore);
+    runGoal(generate, FILE, "config/kafka").failed().prints("KK9505");
+  }
+
+  @Test
+  void documentedJobsFailWithoutComparison() throws Exception {
+    List<String> commands =
+        Files.readAllLines(CaseFiles.repositoryRoot().resolve("docs/ci.md")).stream()
+            .filter(line -> line.contains("mvn -B kafka-k3s:check"))
+            .toList();
+    assertEquals(
+        2,
+        commands.stream()
+            .filter(line -> line.contains(" -Dkafka-k3s.requireComparison"))
+            .count());
+    push(KAFKA_YAML);
+    checkInCi(FILE, OUTPUT, "GITHUB_BASE_REF", "main")
+        .passed()
+        .prints("is not compared with origin/main");
+    assertTrue(Files.readString(directory.resolve("app/target/kafka-k3s/plan.md"))
+        .contains("is not compared with"));
+
+    MojoExtension.setVariableValueToObject(check, "requireComparison", true);
+    checkInCi(FILE, OUTPUT, "GITHUB_BASE_REF", "main").failed().prints("fetch-depth: 0");
+    checkInCi(FILE, OUTPUT).failed().prints("does not identify that commit");
+  }
+}

@@ -1,0 +1,173 @@
+package io.github.kafkak3s.operations.git;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The repository of a working tree, which can be a linked worktree or a submodule. */
+public final class GitRepository {
+  private final Git git;
+  private final boolean isShallow;
+
+  private GitRepository(Git git, boolean isShallow) {
+    this.git = git;
+    this.isShallow = isShallow;
+  }
+
+  /**
+   * Opens the repository that contains a directory.
+   *
+   * @param directory the directory, which need not exist
+   * @param environment the environment variables of the build
+   */
+  public static GitRepository containing(Path directory, Map<String, String> environment)
+      throws GitException {
+    return open(new Git(List.of("git"), nearestExistingDirectory(directory), environment));
+  }
+
+  static GitRepository open(Git git) throws GitException {
+    List<String> lines = git.run("rev-parse", "--is-shallow-repository", "--show-toplevel")
+        .lines()
+        .toList();
+    if (lines.size() != 2) {
+      throw new GitException("this directory is not in a Git working tree");
+    }
+    return new GitRepository(
+        git.in(realPath(Path.of(lines.get(1)))), lines.get(0).equals("true"));
+  }
+
+  Git git() {
+    return git;
+  }
+
+  /** Returns the root of the working tree, with symbolic links resolved. */
+  public Path root() {
+    return git.directory();
+  }
+
+  /** Returns whether a path belongs to this repository, and not to a repository nested in it. */
+  public boolean owns(Path path) {
+    Path real = realPath(path);
+    return real.startsWith(root()) && GitCheckout.findRoot(real).orElse(root()).equals(root());
+  }
+
+  /**
+   * Returns a path relative to the root, with {@code /} as separator. The root itself is the empty
+   * string. Returns empty for a path outside the working tree.
+   */
+  public Optional<String> pathOf(Path path) {
+    Path real = realPath(path);
+    return real.startsWith(root())
+        ? Optional.of(root().relativize(real).toString().replace(File.separatorChar, '/'))
+        : Optional.empty();
+  }
+
+  /** Returns the repository that has this repository as a submodule. */
+  public Optional<GitRepository> superproject() throws GitException {
+    if (Optional.ofNullable(root().getParent()).flatMap(GitCheckout::findRoot).isEmpty()) {
+      return Optional.empty();
+    }
+    String directory = git.run("rev-parse", "--show-superproject-working-tree").strip();
+    return directory.isEmpty() ? Optional.empty() : Optional.of(open(git.in(Path.of(directory))));
+  }
+
+  /** Returns the commit that a revision names, or empty if the clone does not have it. */
+  public Optional<GitCommit> findCommit(String revision) {
+    if (revision.startsWith("-")) {
+      return Optional.empty();
+    }
+    return git.runForOutput("rev-parse", "--verify", "--quiet", revision + "^{commit}")
+        .map(id -> new GitCommit(this, id, revision));
+  }
+
+  /**
+   * Returns the commit that a revision names.
+   *
+   * @param historyAdvice CI-specific advice for fetching the history; if empty, the error suggests
+   *     a {@code git fetch} command
+   */
+  public GitCommit commit(String revision, String historyAdvice) throws GitException {
+    return findCommit(revision)
+        .orElseThrow(() -> new GitException(
+            "the clone does not have this commit. " + fetchAdvice(revision, historyAdvice)));
+  }
+
+  /** Returns the merge base of HEAD and a revision, named after that revision. */
+  public GitCommit mergeBase(String revision, String historyAdvice) throws GitException {
+    Optional<String> id = revision.startsWith("-")
+        ? Optional.empty()
+        : git.runForOutput("merge-base", "HEAD", revision);
+    if (id.isPresent()) {
+      return new GitCommit(this, id.get(), revision);
+    }
+    GitCommit unrelated = commit(revision, historyAdvice);
+    throw new GitException("the clone does not have the merge base of the branches. "
+        + fetchAdvice(unrelated.name(), historyAdvice));
+  }
+
+  /**
+   * Returns the commits that exist among references such as {@code HEAD} and {@code MERGE_HEAD},
+   * each named after its id.
+   */
+  public List<GitCommit> existingCommits(String... references) throws GitException {
+    List<String> arguments = new ArrayList<>(List.of("rev-parse", "--revs-only"));
+    arguments.addAll(List.of(references));
+    return git.run(arguments.toArray(String[]::new))
+        .lines()
+        .map(id -> new GitCommit(this, id, id))
+        .toList();
+  }
+
+  /** Returns the paths with a suffix in the working tree, except for ignored files. */
+  public List<String> listWorkingTree(String suffix) throws GitException {
+    return Stream.of(git.run(
+                "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", "*" + suffix)
+            .split("\0"))
+        .filter(path -> !path.isEmpty() && Files.isRegularFile(root().resolve(path)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether {@code git add} would skip a file. The file need not exist. */
+  public boolean ignores(String path) {
+    return git.runForOutput("check-ignore", "--", path).isPresent();
+  }
+
+  private String fetchAdvice(String revision, String historyAdvice) {
+    if (!historyAdvice.isEmpty()) {
+      return historyAdvice;
+    }
+    String command =
+        "Run this command before Maven: git fetch " + (isShallow ? "--unshallow origin" : "origin");
+    String remote = "origin/";
+    return revision.startsWith(remote)
+        ? command
+            + " +refs/heads/%1$s:refs/remotes/origin/%1$s"
+                .formatted(revision.substring(remote.length()))
+        : command;
+  }
+
+  static Path nearestExistingDirectory(Path path) {
+    Path existing = path.toAbsolutePath();
+    while (!Files.isDirectory(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    return existing;
+  }
+
+  /** Resolves the symbolic links in the existing directories of a path. */
+  public static Path realPath(Path path) {
+    Path existing = nearestExistingDirectory(path);
+    try {
+      return existing.toRealPath().resolve(existing.relativize(path.toAbsolutePath()));
+    } catch (IOException unreadable) {
+      return path.toAbsolutePath();
+    }
+  }
+}

@@ -1,0 +1,7 @@
+def runs = new File(basedir, 'build.log').text.split(/Scanning for projects/).drop(1)
+assert runs[1].contains('The Maven build cache can skip check')
+assert runs[1].contains('The Maven build cache can skip lint')
+assert runs[2].contains('Found cached build')
+assert runs[2].contains('deploy is up to date with kafka.yaml')
+assert runs[2].contains('The reports are in')
+assert !runs[2].contains('can skip')

@@ -1,0 +1,7 @@
+apiVersion: kafka-k3s/v1
+kind: KafkaCluster
+metadata: {name: kafka}
+spec:
+  version: 4.3.1
+  nodePools:
+    kafka: {replicas: 1, storage: {size: 10Gi}}
