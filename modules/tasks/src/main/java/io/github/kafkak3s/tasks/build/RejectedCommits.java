@@ -66,6 +66,9 @@ record RejectedCommits(Project project, CurrentClusters clusters) {
   Optional<Rejected> findReverted(
       List<Rejected> rejected, DeployedBundles base, List<Bundle> bundles) {
     Set<RuleOfBundle> unexplained = rejected.isEmpty() ? Set.of() : errors(base, bundles);
+    if (unexplained.isEmpty()) {
+      return Optional.empty();
+    }
     for (Rejected commit : rejected) {
       unexplained.removeAll(commit.revertErrors());
       if (unexplained.isEmpty() && errors(commit.before(), bundles).isEmpty()) {
