@@ -38,12 +38,17 @@ record RejectedCommits(Project project, CurrentClusters clusters) {
 
   /** Returns the rejected commits up to the base that have not been reverted, newest first. */
   List<Rejected> findIn(DeployedBundles base) {
+    List<List<Bundle>> laterVersions = new ArrayList<>();
     try {
       for (GitCommit.Change change : lastChanges(base)) {
         DeployedBundles before = read(change.before());
         DeployedBundles after = read(change.after());
         List<Bundle> changed = bundlesOf(after);
         if (!errors(before, changed).isEmpty()) {
+          // A later commit may have accepted or corrected the change.
+          if (laterVersions.stream().anyMatch(later -> errors(before, later).isEmpty())) {
+            return List.of();
+          }
           List<Rejected> rejected = new ArrayList<>(findIn(before));
           Optional<Rejected> reverted = findReverted(rejected, before, changed);
           if (reverted.isPresent()) {
@@ -52,6 +57,7 @@ record RejectedCommits(Project project, CurrentClusters clusters) {
           rejected.add(0, new Rejected(after.name(), before, errors(after, bundlesOf(before))));
           return rejected;
         }
+        laterVersions.add(changed);
       }
     } catch (GitException | UnusableBundleException e) {
       project.log().debug("Cannot search the history for rejected commits: " + e.getMessage());
