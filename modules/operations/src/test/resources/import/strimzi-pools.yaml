@@ -66,7 +66,7 @@ spec:
       config:
         cleanup.policy: compact
         # Left out: min.insync.replicas: 3 (KK3501: topic "orders.placed" has 3 replicas and
-        # min.insync.replicas=3, so any restart of a broker blocks writes with acks=all)
+        # min.insync.replicas=3, so no replica may be down)
 # This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
 # KafkaUser shop, KafkaTopic orders-placed.
 # Fields that were not imported from Kafka orders: kafkaExporter.

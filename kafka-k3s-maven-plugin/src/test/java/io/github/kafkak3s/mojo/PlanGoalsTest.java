@@ -92,13 +92,13 @@ class PlanGoalsTest extends GitProjectCases {
     commitToMain();
     for (AbstractGoalMojo goal : List.of(generate, check)) {
       String output = run(goal);
-      assertTrue(output.contains("can grow to 24576 MiB"), output);
+      assertTrue(output.contains("can grow to 24776 MiB"), output);
       assertTrue(
-          output.contains("log.retention.bytes=536870912 and log.segment.bytes=178257920"), output);
+          output.contains("log.retention.bytes=268435456 and log.segment.bytes=89128960"), output);
     }
     edit(
         "\nspec:",
-        "\nspec:\n  config: {log.retention.bytes: 536870912, log.segment.bytes: 178257920}");
+        "\nspec:\n  config: {log.retention.bytes: 268435456, log.segment.bytes: 89128960}");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9517"));
     assertFalse(run(generate).contains("can grow to"));
   }

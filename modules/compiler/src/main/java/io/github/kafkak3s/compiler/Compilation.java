@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,6 +28,8 @@ import java.util.Map;
  * @param notes informational messages that are not findings
  * @param environmentConflicts a message for each group of environments that cannot share a
  *     Kubernetes cluster, keyed by their bundle directories
+ * @param findings the findings about each bundle, including those that {@code lint.rules} turns
+ *     off, by bundle directory
  */
 public record Compilation(
     String text,
@@ -39,7 +42,8 @@ public record Compilation(
     String images,
     Map<String, String> extraManifestSources,
     List<String> notes,
-    Map<List<String>, String> environmentConflicts) {
+    Map<List<String>, String> environmentConflicts,
+    Map<String, List<Finding>> findings) {
   public Compilation {
     bundles = List.copyOf(bundles);
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
@@ -49,6 +53,7 @@ public record Compilation(
     environments = List.copyOf(environments);
     extraManifestSources = Map.copyOf(extraManifestSources);
     notes = List.copyOf(notes);
+    findings = Map.copyOf(findings);
     environmentConflicts = Collections.unmodifiableMap(new LinkedHashMap<>(environmentConflicts));
   }
 
@@ -75,6 +80,7 @@ public record Compilation(
         images,
         extraManifestSources,
         notes,
-        environmentConflicts);
+        environmentConflicts,
+        findings);
   }
 }

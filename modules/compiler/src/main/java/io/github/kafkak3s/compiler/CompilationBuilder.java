@@ -5,11 +5,13 @@ import io.github.kafkak3s.compiler.render.ImageList;
 import io.github.kafkak3s.compiler.spec.ImageSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.LintSpec;
 import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ final class CompilationBuilder {
   private final Map<String, String> copies = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
   private final Map<Finding, List<String>> environmentsByFinding = new LinkedHashMap<>();
+  private final Map<String, List<Finding>> findingsByBundle = new HashMap<>();
   private final EnvironmentConflicts overlaps = new EnvironmentConflicts();
   private final NamespaceConflicts namespaces = new NamespaceConflicts();
 
@@ -59,10 +62,14 @@ final class CompilationBuilder {
   /** Adds the compiled output of the next cluster in kafka.yaml. */
   void addCluster(RenderedCluster rendering, ExtraManifests.MatchedManifests extras) {
     KafkaFile file = rendering.file();
-    for (Finding finding : rendering.findings().sorted()) {
-      environmentsByFinding
-          .computeIfAbsent(finding, any -> new ArrayList<>())
-          .add(file.environment());
+    LintSpec lint = file.spec().value(KafkaSpec.LINT);
+    findingsByBundle.put(file.directory(), rendering.findings().sorted());
+    for (Finding finding : findingsByBundle.get(file.directory())) {
+      if (finding.severity() == Severity.ERROR || !lint.turnsOff(finding.rule())) {
+        environmentsByFinding
+            .computeIfAbsent(finding, any -> new ArrayList<>())
+            .add(file.environment());
+      }
     }
     if (rendering.cluster().isEmpty()) {
       return;
@@ -111,7 +118,8 @@ final class CompilationBuilder {
         String.join("\n", images) + "\n",
         copies,
         notes,
-        overlaps.messages());
+        overlaps.messages(),
+        findingsByBundle);
   }
 
   /**

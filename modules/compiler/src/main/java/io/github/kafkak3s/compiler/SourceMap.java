@@ -136,7 +136,8 @@ public final class SourceMap {
         isImage
             ? nearestKeyLocation("spec", "metrics", "exporter")
             : nearestKeyLocation("spec", "metrics");
-      case PROVISIONER -> isConfigMap ? topicOrUserLocation(value.text()) : topicsOrUsersLocation();
+      case PROVISIONER ->
+        isConfigMap ? topicOrUserLocation(value.text(), property) : topicsOrUsersLocation();
       case BACKUP -> nearestKeyLocation("spec", "backup");
       case RESTORE -> nearestKeyLocation("spec", "restore");
     };
@@ -175,7 +176,7 @@ public final class SourceMap {
    * Returns the source location of the topic or user that is named in a line of the provisioner's
    * state file, such as {@code topic orders partitions=12}.
    */
-  private SourceLocation topicOrUserLocation(String line) {
+  private SourceLocation topicOrUserLocation(String line, String property) {
     return StateLine.parse(line, topicsOrUsersLocation())
         .map(state -> switch (state.kind()) {
           case DRAIN -> nearestKeyLocation("spec", "drain");
@@ -184,7 +185,10 @@ public final class SourceMap {
           case EXEMPT -> nearestKeyLocation("spec", "provisioner", "exemptUsers");
           case CORRECTIONS -> nearestKeyLocation("spec", "provisioner", "paused");
           case RESTORING -> nearestKeyLocation("spec", "restore");
-          case TOPIC -> nearestKeyLocation("spec", "topics", state.name());
+          case TOPIC ->
+            state.topicConfig().containsKey(property)
+                ? nearestKeyLocation("spec", "topics", state.name(), "config", property)
+                : nearestKeyLocation("spec", "topics", state.name(), property);
           case GROUP -> nearestKeyLocation("spec", "groups", state.name());
           case QUOTA, UNTHROTTLED -> nearestKeyLocation("spec", "defaultQuotas", state.name());
           case USER, ALLOW, DENY -> nearestKeyLocation("spec", "users", state.name());

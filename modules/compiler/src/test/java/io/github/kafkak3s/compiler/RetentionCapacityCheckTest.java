@@ -24,10 +24,10 @@ class RetentionCapacityCheckTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      {} | {a: {partitions: 5, config: {retention.bytes: 2147483648}}} | KK3105 error | 12800
-      {} | {a: {partitions: 5, config: {retention.bytes: 1900000000}}} | KK6002 warning | 11619
-      {} | {a: {config: {retention.bytes: 1073741824}}, b: {partitions: 5}} | KK6002 warning | 11776
-      {log.retention.bytes: 1073741824} | {a: {partitions: 4}, b: {partitions: 4}} | KK6002 warning | 16384
+      {} | {a: {partitions: 5, config: {retention.bytes: 2147483648}}} | KK3105 error | 13000
+      {} | {a: {partitions: 5, config: {retention.bytes: 1900000000}}} | KK6002 warning | 11819
+      {} | {a: {config: {retention.bytes: 1073741824}}, b: {partitions: 5}} | KK6002 warning | 11976
+      {log.retention.bytes: 1073741824} | {a: {partitions: 4}, b: {partitions: 4}} | KK6002 warning | 16584
       {} | {a: {config: {retention.bytes: -1}}} | KK6002 warning | no size limit
       """)
   void reportsTotalWhenRetentionExceedsDisk(

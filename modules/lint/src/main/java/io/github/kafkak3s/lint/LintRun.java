@@ -54,6 +54,7 @@ public final class LintRun {
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
   private final Map<String, String> firstTopicByKey = new HashMap<>();
   private final Set<String> traced = new HashSet<>();
+  private final Set<String> reportedByCompiler = new HashSet<>();
   private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
   private final List<Proof> proofs = new ArrayList<>();
@@ -178,6 +179,28 @@ public final class LintRun {
         input, findings, suppressedThere, superseded, scope.countObjectsLeftOut());
   }
 
+  /**
+   * Registers the compiler's findings about the next bundle, so that no rule repeats them. The
+   * compiler does not print those that the settings turn off, so they are counted here.
+   */
+  public void registerCompilerFindings(List<Finding> findings, LintSettings settings) {
+    for (Finding finding : findings) {
+      reportedByCompiler.add(ruleAndFieldKey(finding));
+      if (decisions
+          .findAndMarkUsed(finding.rule(), settings)
+          .filter(override -> override.severity().isEmpty())
+          .isPresent()) {
+        suppressed++;
+      }
+    }
+  }
+
+  private static String ruleAndFieldKey(Finding finding) {
+    SourceLocation location = finding.location();
+    return String.join(
+        "\n", finding.rule().id(), finding.severity().label(), location.file(), location.pointer());
+  }
+
   /** Adds the findings of a bundle. */
   public void add(BundleFindings bundleFindings, LintSettings settings) {
     ManifestModel bundle = bundleFindings.input().bundle();
@@ -199,6 +222,10 @@ public final class LintRun {
     }
     String directory = bundle.set().directory();
     for (ObjectFinding each : bundleFindings.findings()) {
+      if (reportedByCompiler.contains(ruleAndFieldKey(each.finding()))) {
+        baseline.matchAndMarkUsed(each.key());
+        continue;
+      }
       if (advice.isInMultiEnvironmentFile(each.finding())) {
         affected
             .computeIfAbsent(ruleAndLocationKey(each.finding()), any -> new AffectedEnvironments())
@@ -210,6 +237,7 @@ public final class LintRun {
         add(each, settings);
       }
     }
+    reportedByCompiler.clear();
     countRootCauses();
   }
 

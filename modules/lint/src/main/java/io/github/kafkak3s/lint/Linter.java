@@ -11,6 +11,7 @@ import io.github.kafkak3s.lint.scope.TreeUsage;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.SiblingBundles;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -258,7 +259,10 @@ final class Linter {
   private static List<ObjectFinding> mergePerObject(List<ObjectFinding> findings) {
     Map<Object, List<ObjectFinding>> byObject = new LinkedHashMap<>();
     for (ObjectFinding found : findings) {
-      byObject.computeIfAbsent(found.objectKey(), key -> new ArrayList<>()).add(found);
+      // Each line of the provisioner's state comes from another entry of kafka.yaml or a team file.
+      boolean isStateLine = found.location().pointer().endsWith("/" + StateFile.KEY);
+      Object group = isStateLine ? found.location() : found.objectKey();
+      byObject.computeIfAbsent(group, key -> new ArrayList<>()).add(found);
     }
     List<ObjectFinding> merged = new ArrayList<>();
     for (List<ObjectFinding> same : byObject.values()) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class TopicCommandParser {
   static final String TOOL = "kafka-topics";
 
-  private static final String UNKNOWN_ARGUMENTS = "further arguments";
+  static final String UNKNOWN_ARGUMENTS = "further arguments";
 
   /** Matches an option with its value, or an unknown part in the form of {@link ShellText#raw}. */
   private static final Pattern OPTION =

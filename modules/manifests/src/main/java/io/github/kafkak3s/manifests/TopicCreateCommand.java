@@ -30,6 +30,17 @@ public record TopicCreateCommand(
         && cluster.workloads().stream().noneMatch(host::refersTo);
   }
 
+  /** Returns whether an unknown argument may set the replication factor or the minimum ISR. */
+  public boolean mayOverrideReplicationDefaults() {
+    boolean mayHaveFactor = topic.replicationFactor().isEmpty()
+        && (unevaluatedOptions.contains("--replication-factor")
+            || unevaluatedOptions.contains("--replica-assignment"));
+    boolean mayHaveMinIsr = topic.minIsr().isEmpty() && unevaluatedOptions.contains("--config");
+    return mayHaveFactor
+        || mayHaveMinIsr
+        || unevaluatedOptions.contains(TopicCommandParser.UNKNOWN_ARGUMENTS);
+  }
+
   /** Finds the topic creation commands in container commands and mounted scripts. */
   static List<TopicCreateCommand> findInScripts(ManifestSet set, List<Workload> workloads) {
     List<TopicCreateCommand> calls = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** Reports clusters whose topics can outgrow their volumes. A notice never fails the build. */
 public record DiskSpaceNotices(Project project) {
-  /** Prints one line for all bundles that have the same figures. */
+  /** Prints one warning for all bundles that have the same figures. */
   public void print(Compilation compilation) {
     OptionCatalogues catalogues = new OptionCatalogues();
     Map<String, List<String>> directories = new LinkedHashMap<>();
@@ -23,12 +23,12 @@ public record DiskSpaceNotices(Project project) {
               .computeIfAbsent(warning, any -> new ArrayList<>())
               .add(project.outputDisplayPath() + "/" + cluster.directory()));
     }
-    directories.forEach((warning, names) -> project
-        .log()
-        .warn("%s: %s For other remedies, run: %s"
-            .formatted(
-                Texts.joinWithAnd(names),
-                warning,
-                project.module().explainRuleCommand(CompilerRules.UNBOUNDED_RETENTION.id()))));
+    directories.forEach((warning, names) -> "%s: %s\n  For other remedies, run: %s"
+        .formatted(
+            Texts.joinWithAnd(names),
+            warning,
+            project.module().explainRuleCommand(CompilerRules.UNBOUNDED_RETENTION.id()))
+        .lines()
+        .forEach(project.log()::warn));
   }
 }

@@ -60,10 +60,10 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "set replicationFactor to 1 or less (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared"
+        "set replicationFactor to 1 or less, or Kafka rejects the topic (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared"
             + " spec.topics.orders.replicationFactor would also affect the environment \"prod\")",
         helpTextOfRule(
-            "KK0003",
+            "KK3006",
             buildKafkaYaml(
                 "num.partitions: 3", "replicationFactor: 3", "nodePools: {kafka: {replicas: 1}}")));
   }

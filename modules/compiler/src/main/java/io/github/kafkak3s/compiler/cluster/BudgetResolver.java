@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.EVEN_VOTERS;
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.INTERNAL_TOPIC_MIN_ISR;
+import static io.github.kafkak3s.core.diagnostics.CompilerRules.MIN_ISR_ABOVE_FACTOR;
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_SPARE_REPLICA_FOR_WRITES;
 
 import io.github.kafkak3s.compiler.cluster.Replication.Setting;
@@ -15,6 +16,7 @@ import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,7 +84,9 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     SourceLocation location = locationOf(tightest.minIsrOption())
         .or(() -> locationOf(tightest.factorOption()))
         .orElse(spec.get(KafkaSpec.NODE_POOLS).location());
-    Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : NO_SPARE_REPLICA_FOR_WRITES;
+    Rule ofDefaults =
+        tightest.replicas().isMinIsrCapped() ? MIN_ISR_ABOVE_FACTOR : NO_SPARE_REPLICA_FOR_WRITES;
+    Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : ofDefaults;
     Finding finding = new Finding(
         rule,
         location,
@@ -113,7 +117,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
 
   private int toleratedBrokerFailures() {
     Optional<Setting> tightest = leastFaultTolerantReplication();
-    return tightest.isPresent() ? tightest.get().toleratedReplicaFailures() : 1;
+    return tightest.isPresent() ? (int) tightest.get().replicas().spareReplicas() : 1;
   }
 
   /**
@@ -121,17 +125,10 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * such setting if there is a tie. Settings with only one replica are ignored.
    */
   private Optional<Setting> leastFaultTolerantReplication() {
-    Setting tightest = null;
-    for (Pool pool : pools) {
-      for (Setting setting : pool.replication().settings()) {
-        if (setting.factor() >= 2
-            && (tightest == null
-                || setting.toleratedReplicaFailures() < tightest.toleratedReplicaFailures())) {
-          tightest = setting;
-        }
-      }
-    }
-    return Optional.ofNullable(tightest);
+    return pools.stream()
+        .flatMap(pool -> pool.replication().settings().stream())
+        .filter(setting -> setting.factor() >= 2)
+        .min(Comparator.comparingLong(setting -> setting.replicas().spareReplicas()));
   }
 
   private static int toleratedVoterFailures(int voters) {

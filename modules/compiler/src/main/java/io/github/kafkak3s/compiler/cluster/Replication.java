@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,12 +43,8 @@ public record Replication(List<Setting> settings) {
       int factor,
       String minIsrOption,
       int minIsr) {
-    /**
-     * Returns how many replicas can be down without blocking acks=all writes. Kafka caps min ISR at
-     * the replication factor.
-     */
-    int toleratedReplicaFailures() {
-      return factor - Math.min(minIsr, factor);
+    ReplicaSettings replicas() {
+      return new ReplicaSettings(factor, minIsr);
     }
   }
 

@@ -9,8 +9,8 @@ import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.DiskDemand;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.core.kafka.RetentionLimits;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,7 @@ public final class RetentionCapacityCheck {
    */
   private double topicLimitsMib;
 
-  private double all;
-  private long replicas;
+  private final DiskDemand demand;
   private double largest = -1;
   private SourceLocation largestTopicLocation;
 
@@ -44,6 +43,10 @@ public final class RetentionCapacityCheck {
     this.pools = pools;
     this.defaults = defaults;
     this.findings = findings;
+    // Kafka spreads replicas regardless of disk size, so the smallest disk fills first.
+    long smallestDiskMib =
+        pools.stream().mapToLong(RetentionCapacityCheck::diskMib).min().orElseThrow();
+    this.demand = new DiskDemand(defaults, Pool.nodesOf(pools).size(), smallestDiskMib);
   }
 
   /**
@@ -58,10 +61,8 @@ public final class RetentionCapacityCheck {
         isOwn ? topic.value().value(TopicSpec.CONFIG).get(limit).location() : topic.location();
     long bytes = defaults.longValue(config, limit);
     if (bytes >= 0) {
-      double needed = ((double) bytes + defaults.longValue(config, "segment.bytes")) / MEBI * count;
+      double needed = demand.addTopic(count, bytes, defaults.longValue(config, "segment.bytes"));
       topicLimitsMib += isOwn ? (double) bytes / MEBI * count : 0;
-      all += needed;
-      replicas += count;
       largestTopicLocation = needed > largest ? location : largestTopicLocation;
       largest = Math.max(largest, needed);
     } else if (isOwn && !TieredTopicChecks.isTiered(config)) {
@@ -75,69 +76,54 @@ public final class RetentionCapacityCheck {
   }
 
   /**
-   * Reports an error or warning if the retention limits exceed the size of the volumes, and
-   * kafka.yaml sets a limit explicitly. Otherwise, {@link #warnAboutDerivedLimit} applies.
+   * Reports an error or warning if the retention limits exceed the size of the volumes, unless
+   * {@link #warnAboutDerivedLimit} applies.
    */
   void checkTotalAgainstVolumes(KafkaSpec spec) {
-    if (hasExplicitLimit(spec) && exceedsVolumes()) {
-      long disks =
-          pools.stream().mapToLong(pool -> diskMib(pool) * pool.nodes().size()).sum();
-      findings.add(
-          topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
-          largestTopicLocation,
-          describeExcess(),
-          fittingLimits().help("")
-              + " for each topic that exceeds these values, or enlarge the volumes. A broker exits when its disk is full");
+    Optional<String> excess = demand.findExcess();
+    if (excess.isEmpty() || !isReportedAsFinding(spec)) {
+      return;
     }
+    long disks =
+        pools.stream().mapToLong(pool -> diskMib(pool) * pool.nodes().size()).sum();
+    findings.add(
+        topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
+        largestTopicLocation,
+        excess.get(),
+        demand.topicLimitsHelp()
+            + " for each topic that exceeds these values, or enlarge the volumes. A broker exits when its disk is full");
   }
 
   /**
-   * Returns a warning if the topics can outgrow the volumes with the limit that the plugin has
-   * derived. The warning is not a finding, because the plugin's own default must not fail a build.
+   * Returns the lines of a warning if the topics can outgrow the volumes with the limit that the
+   * plugin has derived. The warning is not a finding, because the plugin's own default must not
+   * fail a build.
    */
   public static Optional<String> warnAboutDerivedLimit(
       Cluster cluster, OptionCatalogues catalogues) {
     RetentionCapacityCheck check = new TopicResolver(
             cluster.spec(), catalogues.of(cluster.release()), cluster.pools(), new Findings())
         .sumRetentionLimits(cluster.topics());
-    if (check.hasExplicitLimit(cluster.spec()) || !check.exceedsVolumes()) {
+    if (check.isReportedAsFinding(cluster.spec())) {
       return Optional.empty();
     }
-    return Optional.of(
-        ("%s. A broker exits when its disk is full. To make the topics fit, %s in spec.config."
-                + " Kafka then deletes the oldest records of larger partitions.")
-            .formatted(check.describeExcess(), check.fittingLimits().help("log.")));
-  }
-
-  private boolean hasExplicitLimit(KafkaSpec spec) {
-    return topicLimitsMib > 0
-        || pools.stream().anyMatch(pool -> DefaultRetention.isRetentionSizeConfigured(spec, pool));
+    return check.demand.findExcess().map(excess ->
+        """
+      %s. A broker exits when its disk is full.
+        To make room for twice as many partitions, %s in spec.config.
+        That restarts the brokers, and Kafka deletes the oldest records of larger partitions.
+        If the topics stay small, add "lint: {rules: {KK6002: {severity: off, reason: small topics}}}" to spec.
+      """.formatted(excess, check.demand.brokerLimitsHelp()).strip());
   }
 
   /**
-   * Compares the average per broker with the smallest disk, because Kafka spreads replicas evenly
-   * across brokers regardless of disk size.
+   * Returns whether kafka.yaml sets a limit explicitly, or turns the rule off. In the second case,
+   * the hidden finding shows that the override is needed.
    */
-  private boolean exceedsVolumes() {
-    return usedBrokers() > 0 && all / usedBrokers() > smallestDiskMib();
-  }
-
-  private String describeExcess() {
-    return "the topics can grow to %s MiB on each broker (retention.bytes plus active segments), but a broker has only %s MiB of disk space"
-        .formatted((long) (all / usedBrokers()), smallestDiskMib());
-  }
-
-  private RetentionLimits fittingLimits() {
-    return RetentionLimits.forDiskSize(
-        smallestDiskMib(), (replicas + usedBrokers() - 1) / usedBrokers());
-  }
-
-  private long usedBrokers() {
-    return Math.min(Pool.nodesOf(pools).size(), replicas);
-  }
-
-  private long smallestDiskMib() {
-    return pools.stream().mapToLong(RetentionCapacityCheck::diskMib).min().orElseThrow();
+  private boolean isReportedAsFinding(KafkaSpec spec) {
+    return topicLimitsMib > 0
+        || spec.value(KafkaSpec.LINT).turnsOff(UNBOUNDED_RETENTION)
+        || pools.stream().anyMatch(pool -> DefaultRetention.isRetentionSizeConfigured(spec, pool));
   }
 
   private static long diskMib(Pool pool) {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.MIN_ISR_ONE;
 import static io.github.kafkak3s.core.diagnostics.CompilerRules.NO_SPARE_REPLICA_FOR_WRITES;
+import static io.github.kafkak3s.core.diagnostics.CompilerRules.TOO_FEW_BROKERS;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.COLLIDING_NAMES;
 import static io.github.kafkak3s.core.diagnostics.TopicRules.RETENTION_WITHOUT_EFFECT;
@@ -9,13 +10,16 @@ import static io.github.kafkak3s.core.diagnostics.TopicRules.RETENTION_WITHOUT_E
 import io.github.kafkak3s.compiler.spec.DisruptionBudgetSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kafka.TopicReplication;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -135,39 +139,41 @@ final class TopicResolver {
       String name, TopicSpec spec, Map<String, String> config, SourceLocation topic) {
     SourceLocation location =
         spec.find(TopicSpec.REPLICATION_FACTOR).map(Located::location).orElse(topic);
-    int factor = replicationFactorOf(spec);
-    if (factor > brokers) {
-      findings.add(
-          WRONG_TYPE,
-          location,
-          "topic \"%s\" has the replication factor %s, but there %s, so Kafka would reject the topic"
-              .formatted(
-                  name, factor, brokers == 1 ? "is 1 broker" : "are " + brokers + " brokers"),
-          "set replicationFactor to %s or less".formatted(brokers));
-      return;
-    }
     String option = Replication.MIN_ISR;
-    long least = defaults.longValue(config, option);
-    boolean isDrained = cluster.value(KafkaSpec.BUDGET).kind() == DisruptionBudgetSpec.Kind.AUTO;
-    if (isDrained && factor >= 2 && least >= factor) {
-      findings.add(
-          NO_SPARE_REPLICA_FOR_WRITES,
-          spec.value(TopicSpec.CONFIG).containsKey(option)
-              ? spec.value(TopicSpec.CONFIG).get(option).location()
-              : location,
-          "topic \"%s\" has %s replicas and %s=%s, so any restart of a broker blocks writes with acks=all"
-              .formatted(name, factor, option, least),
-          "set \"%s: %s\" in the topic's config".formatted(option, factor - 1));
-    }
-    // Topics with two replicas are not reported, because they need min ISR 1 to stay writable
-    // during a broker restart.
-    if (factor >= 3 && least == 1 && config.containsKey(option)) {
-      findings.add(
-          MIN_ISR_ONE,
-          spec.value(TopicSpec.CONFIG).get(option).location(),
-          "topic \"%s\" has %s replicas and %s=1, so an acknowledged record may be stored on only one disk"
-              .formatted(name, factor, option),
-          "set \"%s: 2\" in the topic's config".formatted(option));
+    Option minIsr = spec.value(TopicSpec.CONFIG).get(option);
+    TopicReplication replication = new TopicReplication(
+        "topic \"" + name + "\"",
+        spec.optionalValue(TopicSpec.REPLICATION_FACTOR).map(Long::valueOf),
+        Optional.ofNullable(config.get(option)).map(text -> defaults.longValue(config, option)),
+        Optional.of(new ReplicaSettings(
+            defaults.longValue(Replication.DEFAULT_FACTOR), defaults.longValue(option))),
+        brokers,
+        true);
+    replication
+        .findTooFewBrokers()
+        .ifPresent(message -> findings.add(
+            TOO_FEW_BROKERS,
+            location,
+            message,
+            "set replicationFactor to %s or less, or Kafka rejects the topic".formatted(brokers)));
+    replication
+        .findMinIsrOne()
+        .ifPresent(message -> findings.add(
+            MIN_ISR_ONE,
+            minIsr.location(),
+            message,
+            "set \"%s: 2\" in the topic's config, so that every acknowledged record is on two disks"
+                .formatted(option)));
+    // A derived budget promises that drains do not block writes. With any other budget, lint warns.
+    if (cluster.value(KafkaSpec.BUDGET).kind() == DisruptionBudgetSpec.Kind.AUTO) {
+      replication
+          .findNoSpareReplica()
+          .ifPresent(message -> findings.add(
+              NO_SPARE_REPLICA_FOR_WRITES,
+              minIsr == null ? location : minIsr.location(),
+              message,
+              "set \"%s: %s\" in the topic's config, so that a broker restart does not block writes"
+                  .formatted(option, replication.settings().factor() - 1)));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.spec;
 
+import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
 import java.util.Map;
 
 /** The {@code lint} section. It does not affect the generated manifests. */
@@ -25,6 +27,14 @@ public final class LintSpec extends SpecSection<LintSpec> {
 
   private LintSpec(ParsedEntries values) {
     super(values);
+  }
+
+  /** Returns whether an override sets the severity of a rule to {@code off}. */
+  public boolean turnsOff(Rule rule) {
+    return value(RULES).entrySet().stream()
+        .filter(each -> each.getValue().value().value(RuleOverride.SEVERITY) == Level.OFF)
+        .flatMap(each -> RuleTable.find(each.getKey()).stream())
+        .anyMatch(row -> row.currentRule().id().equals(rule.id()));
   }
 
   /** The lowest severity that fails the build. */

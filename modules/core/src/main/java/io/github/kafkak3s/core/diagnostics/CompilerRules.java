@@ -9,11 +9,13 @@ public final class CompilerRules {
   public static final Rule MISSING_ROLE = ruleAtMaxSeverity("KK2107");
   public static final Rule CLUSTER_ID_INVALID = ruleAtMaxSeverity("KK2111");
   public static final Rule NODE_ID_OVERLAP = ruleAtMaxSeverity("KK2115");
+  public static final Rule TOO_FEW_BROKERS = ruleAtMaxSeverity("KK3006");
   public static final Rule UNKNOWN_OPTION = ruleAtMaxSeverity("KK3008");
   public static final Rule INVALID_OPTION_VALUE = ruleAtMaxSeverity("KK3009");
   public static final Rule REMOVED_OPTION = ruleAtMaxSeverity("KK3010");
   public static final Rule MISPLACED_PROPERTY = ruleAtMaxSeverity("KK3011");
   public static final Rule NO_SPARE_REPLICA_FOR_WRITES = ruleAtMaxSeverity("KK3501");
+  public static final Rule MIN_ISR_ABOVE_FACTOR = ruleAtMaxSeverity("KK3502");
   public static final Rule UNBOUNDED_RETENTION = ruleAtMaxSeverity("KK6002");
   public static final Rule MIN_ISR_ONE = ruleAtMaxSeverity("KK3504");
   public static final Rule INTERNAL_TOPIC_MIN_ISR = ruleAtMaxSeverity("KK3505");

@@ -123,6 +123,10 @@ public final class BundleLinter {
         },
         linted -> {
           texts.putAll(linted.findings().input().bundle().set().texts());
+          String directory = linted.findings().input().bundle().set().directory();
+          run.registerCompilerFindings(
+              compilation.findings().get(directory.substring(outputName.length() + 1)),
+              linted.settings());
           addBundleResult(linted);
         });
     return last;

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,7 +33,14 @@ public final class BudgetBreaksQuorum implements LintRule {
       // reported because it is checked first.
       Set<AllowedDisruptions> reported = new HashSet<>();
       for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
-        checkTotalEvictions(tolerance, disruptions, reported, reporter);
+        checkTotalEvictions(tolerance, disruptions, reported, reporter)
+            .ifPresent(Reporter.FindingBuilder::markLatent);
+      }
+      // A single topic may be less available than the cluster on purpose, so this is only a
+      // warning.
+      for (FaultTolerance tolerance : FaultTolerance.ofCreatedTopics(bundle, cluster)) {
+        checkTotalEvictions(tolerance, disruptions, reported, reporter)
+            .ifPresent(report -> report.severity(Severity.WARNING));
       }
     }
     if (bundle.clusters().stream()
@@ -89,7 +98,7 @@ public final class BudgetBreaksQuorum implements LintRule {
    * exceeds the fault tolerance. Budgets are independent, so their evictions can happen at the same
    * time.
    */
-  private static void checkTotalEvictions(
+  private static Optional<Reporter.FindingBuilder> checkTotalEvictions(
       FaultTolerance tolerance,
       List<AllowedDisruptions> disruptions,
       Set<AllowedDisruptions> reported,
@@ -110,18 +119,18 @@ public final class BudgetBreaksQuorum implements LintRule {
       int taken = Math.min(disruption.allowed(), covered.getOrDefault(disruption, 0));
       evicted += taken;
       if (evicted > tolerance.max()) {
-        if (reported.add(disruption)) {
-          reportTooManyEvictions(tolerance, disruption, before, evicted, reporter);
-        }
-        return;
+        return reported.add(disruption)
+            ? Optional.of(reportTooManyEvictions(tolerance, disruption, before, evicted, reporter))
+            : Optional.empty();
       }
       if (taken > 0) {
         before.add(disruption);
       }
     }
+    return Optional.empty();
   }
 
-  private static void reportTooManyEvictions(
+  private static Reporter.FindingBuilder reportTooManyEvictions(
       FaultTolerance tolerance,
       AllowedDisruptions disruption,
       List<AllowedDisruptions> earlierBudgets,
@@ -141,7 +150,6 @@ public final class BudgetBreaksQuorum implements LintRule {
                         : " at once, together with the other PodDisruptionBudgets",
                     tolerance.subject(),
                     tolerance.max()))
-        .markLatent()
         .consequence(
             "if two Kubernetes nodes are drained at the same time, the Kafka cluster stops working")
         .help(
@@ -150,5 +158,6 @@ public final class BudgetBreaksQuorum implements LintRule {
                 : "use one PodDisruptionBudget for all these pods, with maxUnavailable: "
                     + tolerance.max());
     earlierBudgets.forEach(other -> report.related(other.location(), other.displayName()));
+    return report;
   }
 }

@@ -1,6 +1,10 @@
 package io.github.kafkak3s.lint.rules.availability;
 
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.TopicReplication;
+import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -37,24 +41,40 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
       KafkaNodeConfig options = brokers.get(0).declaredConfig();
       Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(options);
       if (ofDefault.isPresent()) {
-        addTopicTolerance(brokers, ofDefault.get(), known);
+        addTopicTolerance(brokers, ofDefault.get().topics(), ofDefault.get().settings(), known);
       }
       for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(options)) {
-        addTopicTolerance(brokers, counts, known);
+        addTopicTolerance(brokers, counts.topics(), counts.settings(), known);
       }
     }
     return List.copyOf(known);
   }
 
+  /** Returns the fault tolerances of the topics that a bundle with one cluster creates. */
+  static List<FaultTolerance> ofCreatedTopics(ManifestModel bundle, KafkaCluster cluster) {
+    List<FaultTolerance> known = new ArrayList<>();
+    for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
+      TopicReplication topic = created.replication();
+      if (created.creator() != CreatedTopic.Creator.TOPIC_OPERATOR
+          && topic.defaults().isPresent()) {
+        addTopicTolerance(cluster.brokers(), topic.name(), topic.settings(), known);
+      }
+    }
+    return known;
+  }
+
   private static void addTopicTolerance(
-      List<KafkaNode> brokers, ReplicaCounts counts, List<FaultTolerance> tolerances) {
-    long max = Math.min(brokers.size(), counts.replicas() - counts.minInSync());
-    if (counts.replicas() > 1 && counts.replicas() <= brokers.size() && max > 0) {
+      List<KafkaNode> brokers,
+      String topics,
+      ReplicaSettings settings,
+      List<FaultTolerance> tolerances) {
+    long max = settings.spareReplicas();
+    if (settings.factor() <= brokers.size() && max > 0) {
       tolerances.add(new FaultTolerance(
           brokers,
           (int) max,
           "writing with acks=all to %s (%s replicas, min.insync.replicas %s)"
-              .formatted(counts.topics(), counts.replicas(), counts.minInSync())));
+              .formatted(topics, settings.factor(), settings.minIsr())));
     }
   }
 }

@@ -10,10 +10,10 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.StrimziModel;
-import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -49,6 +49,22 @@ public final class UnsatisfiableReplication implements ClusterRule {
       "share consumers receive no records");
 
   @Override
+  public void check(ManifestModel bundle, Reporter reporter) {
+    for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
+      int brokers = created.replication().brokers();
+      created
+          .replication()
+          .findTooFewBrokers()
+          .filter(message -> !hasFallback(created.topic(), bundle, brokers))
+          .ifPresent(message -> created
+              .report(reporter, created.topic().location(), message)
+              .consequence("Kafka does not create the topic (InvalidReplicationFactorException)")
+              .help(created.factorHelp(brokers) + ", or add brokers"));
+    }
+    ClusterRule.super.check(bundle, reporter);
+  }
+
+  @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     Optional<Integer> brokers = cluster.maxBrokers();
     if (brokers.isPresent() && !cluster.brokers().isEmpty()) {
@@ -66,11 +82,6 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 .formatted(String.join(" and ", tooMany.keySet()), brokers.get()));
       }
       TieredStorageCheck.checkBrokerCount(cluster, brokers.get(), reporter);
-      // Check scripts only if the bundle has a single cluster. Otherwise it is unknown which
-      // cluster a script connects to.
-      if (reporter.bundle().clusters().size() == 1) {
-        checkTopicCreationCalls(reporter.bundle(), cluster, brokers.get(), reporter);
-      }
     }
   }
 
@@ -90,43 +101,6 @@ public final class UnsatisfiableReplication implements ClusterRule {
               .formatted(String.join(" and ", tooMany.keySet()), brokers));
       if (tooMany.values().stream().anyMatch(cluster::isRejectedBecauseOf)) {
         report.impact(Impact.CANNOT_RUN).consequence(ReplicaCounts.STRIMZI_REJECTION);
-      }
-    }
-    for (DeclaredTopic topic : cluster.topics()) {
-      long replicas = topic.replicationFactor().orElse(0L);
-      if (replicas > brokers) {
-        reporter
-            .at(
-                topic.object(),
-                topic.location(),
-                "%s has %s replicas, but the %s"
-                    .formatted(topic.quotedName(), replicas, describeBrokerCount(brokers)))
-            .consequence(
-                "the Topic Operator cannot create the topic (InvalidReplicationFactorException)")
-            .help("set spec.replicas to %s, or add brokers".formatted(brokers));
-      }
-    }
-  }
-
-  private static void checkTopicCreationCalls(
-      ManifestModel bundle, KafkaCluster cluster, int brokers, Reporter reporter) {
-    for (TopicCreateCommand call : bundle.topicCalls()) {
-      DeclaredTopic topic = call.topic();
-      if (topic.replicationFactor().orElse(0L) > brokers
-          && !call.targetsOtherCluster(cluster, bundle)
-          && !hasFallback(topic, bundle, brokers)) {
-        reporter
-            .at(
-                topic.object(),
-                topic.location(),
-                "%s creates a topic with replication factor %s, but the %s"
-                    .formatted(
-                        topic.object().quotedName(),
-                        topic.replicationFactor().get(),
-                        describeBrokerCount(cluster, brokers)))
-            .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "
-                + "is not created")
-            .help("lower the replication factor, or add brokers");
       }
     }
   }

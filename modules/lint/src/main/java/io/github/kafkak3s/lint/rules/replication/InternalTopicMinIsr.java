@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.StrimziModel;
@@ -44,13 +45,19 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
     int brokers = settings.isCountKnown() ? settings.brokers() : Integer.MAX_VALUE;
     Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(settings.config());
     boolean hasSlack =
-        ofDefault.isPresent() && ofDefault.get().minInSync() < ofDefault.get().replicas();
+        ofDefault.filter(counts -> counts.settings().spareReplicas() > 0).isPresent();
+    boolean areDefaultsBlocked =
+        ofDefault.filter(counts -> counts.settings().needsEveryReplica()).isPresent();
     for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(settings.config())) {
+      if (!counts.isSetExplicitly() || counts.replicas() > brokers || !hasNoSpareReplica(counts)) {
+        continue;
+      }
       boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
-      boolean isChecked =
-          counts.isSetExplicitly() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
-      if (isChecked && hasNoSpareReplica(counts)) {
+      if (!isOffsets || hasSlack) {
         report(reporter, counts, isOffsets, settings.brokers());
+      } else if (!areDefaultsBlocked && counts.settings().needsEveryReplica()) {
+        // The default replication factor is 1 or unknown, so KK3501 does not report this minimum.
+        report(reporter, counts, true, settings.brokers()).severity(Severity.WARNING);
       }
     }
   }
@@ -61,12 +68,11 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
    * minimum ISR at the replication factor.
    */
   private static boolean hasNoSpareReplica(ReplicaCounts counts) {
-    return counts.replicas() > 1
-        ? counts.minInSync() >= counts.replicas()
-        : counts.minInSync() > 1 && counts.minIsr().isExplicit();
+    return counts.settings().needsEveryReplica()
+        || counts.settings().isMinIsrCapped() && counts.minIsr().isExplicit();
   }
 
-  private static void report(
+  private static Reporter.FindingBuilder report(
       Reporter reporter, ReplicaCounts counts, boolean isOffsets, int brokers) {
     // If a cluster of several brokers uses a single replica, the real problem is the replication
     // factor rather than the minimum ISR. KK3503 reports most such topics.
@@ -90,8 +96,6 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
                 : counts.replicas() == 1
                     ? "set " + counts.minIsr().name() + "=1"
                     : "set " + counts.minIsr().name() + " to one less than the replication factor");
-    if (!isShort) {
-      report.fix(new Fix.Decrement(counts.minIsr().name()));
-    }
+    return isShort ? report : report.fix(new Fix.Decrement(counts.minIsr().name()));
   }
 }

@@ -19,7 +19,7 @@ public final class MinIsrAboveFactor implements BrokerSettingsRule {
 
   private static void checkReplicaCounts(
       ReplicaCounts counts, BrokerSettings settings, Reporter reporter) {
-    if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isExplicit()) {
+    if (!counts.settings().isMinIsrCapped() || !counts.minIsr().isExplicit()) {
       return;
     }
     boolean isUnused = settings.mayHaveMoreBrokersThan(1)

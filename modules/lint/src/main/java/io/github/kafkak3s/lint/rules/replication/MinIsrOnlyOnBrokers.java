@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.replication;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -46,7 +47,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .filter(
             options -> applied.isPresent() && normalizedValue(option, options).isPresent())
         .filter(options -> !normalizedValue(option, options).equals(applied))
-        .flatMap(options -> options.findExplicit(option).stream())
+        .flatMap(options -> options.findOrDefault(option).stream())
+        .filter(property -> property.isExplicit() || blocksWrites(option, controller))
         .findFirst();
     if (differing.isEmpty()) {
       return;
@@ -64,10 +66,23 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .help("set " + option + " to the same value on controllers and brokers");
     // A differing replication factor is not a latent problem, because topics may already be created
     // with a single replica, as in KK3503.
-    if (!option.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
+    if (!fact.isExplicit()) {
+      report
+          .severity(Severity.WARNING)
+          .consequence(
+              "the controllers' value applies to all topics, so every broker restart blocks writes with acks=all");
+    } else if (!option.equals(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
         && !option.equals(TIERED_STORAGE_PROPERTY)) {
       report.markLatent();
     }
+  }
+
+  /** Returns whether a controller's minimum ISR leaves its topics no spare replica. */
+  private static boolean blocksWrites(String option, KafkaNodeConfig controller) {
+    return option.equals(ReplicaCounts.MIN_ISR)
+        && ReplicaCounts.ofTopicDefaults(controller)
+            .filter(counts -> counts.settings().needsEveryReplica())
+            .isPresent();
   }
 
   private static Optional<String> normalizedValue(String option, KafkaNodeConfig options) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.List;
@@ -61,6 +62,10 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
 
   public long minInSync() {
     return Long.parseLong(minIsr.value().orElseThrow().trim());
+  }
+
+  public ReplicaSettings settings() {
+    return new ReplicaSettings(replicas(), minInSync());
   }
 
   /** Returns whether the replication factor or the minimum ISR is set explicitly. */

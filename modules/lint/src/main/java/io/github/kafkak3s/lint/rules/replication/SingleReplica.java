@@ -1,12 +1,10 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.manifests.StrimziModel;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
-import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,24 +21,21 @@ public final class SingleReplica implements BrokerSettingsRule {
       "transaction.state.log.replication.factor");
 
   @Override
-  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
-    BrokerSettingsRule.super.checkStrimzi(cluster, reporter);
-    int brokers = cluster.count(Role.BROKER);
-    for (DeclaredTopic topic : cluster.topics()) {
-      if (brokers > 1 && topic.replicationFactor().orElse(0L) == 1) {
-        // A single replica can be a deliberate choice for one topic, so this is only a warning.
-        reporter
-            .at(
-                topic.object(),
-                topic.location(),
-                "%s has one replica, although the cluster has %s brokers"
-                    .formatted(topic.quotedName(), brokers))
-            .severity(Severity.WARNING)
-            .consequence(CONSEQUENCE)
-            .help((brokers > 2 ? "" : "run a third broker. Then ") + "set spec.replicas to 3"
-                + NoWriteSlack.STRIMZI_REASSIGNMENT_NOTE);
-      }
+  public void check(ManifestModel bundle, Reporter reporter) {
+    for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
+      boolean hasThreeBrokers = created.replication().brokers() > 2;
+      // A single replica can be a deliberate choice for one topic, so this is only a warning.
+      created
+          .replication()
+          .findSingleReplica()
+          .ifPresent(message -> created
+              .report(reporter, created.topic().location(), message)
+              .severity(Severity.WARNING)
+              .consequence(CONSEQUENCE)
+              .help((hasThreeBrokers ? "" : "run a third broker. Then ")
+                  + created.moreReplicasHelp(3)));
     }
+    BrokerSettingsRule.super.check(bundle, reporter);
   }
 
   @Override

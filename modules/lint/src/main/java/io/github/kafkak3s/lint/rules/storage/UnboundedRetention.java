@@ -1,7 +1,8 @@
 package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import io.github.kafkak3s.core.kafka.RetentionLimits;
+import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.DiskDemand;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -56,23 +57,17 @@ public final class UnboundedRetention implements LintRule {
     }
   }
 
-  /**
-   * Reports retention size limits that add up to more than the disk can hold. Each partition needs
-   * its retention size plus the active segment, which Kafka never deletes. The metadata log also
-   * needs space on the same disk.
-   */
+  /** Reports retention size limits that add up to more than the disk can hold. */
   private static void checkPartitionsFitDisk(
       ManifestModel bundle, List<DeclaredTopic> declaredTopics, KafkaNode node, Reporter reporter) {
-    KafkaNodeConfig options = node.declaredConfig();
+    BrokerConfig defaults = node.declaredConfig().toBrokerConfigWithDefaults();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
-    long bytes = options.longValue(RETENTION_BYTES).orElse(-1L);
-    long segment = options.toBrokerConfigWithDefaults().longValue("log.segment.bytes");
-    long partitions = options.toBrokerConfigWithDefaults().longValue("num.partitions");
-    long factor = options.toBrokerConfigWithDefaults().longValue("default.replication.factor");
-    SourceLocation location = options.locationOf(RETENTION_BYTES);
-    boolean hasOwn = false;
-    long replicas = 0;
-    double needed = 0;
+    long bytes = defaults.longValue(RETENTION_BYTES);
+    long partitions = defaults.longValue("num.partitions");
+    long factor = defaults.longValue("default.replication.factor");
+    Optional<Long> diskMib = totalDiskMib(node);
+    DiskDemand ofTopics = new DiskDemand(defaults, brokers, diskMib.orElse(0L));
+    Optional<SourceLocation> firstOwnLimit = Optional.empty();
     for (DeclaredTopic topic : declaredTopics) {
       Optional<Long> own = topic.longValue("retention.bytes");
       // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
@@ -83,11 +78,9 @@ public final class UnboundedRetention implements LintRule {
       if (own.orElse(bytes) >= 0) {
         long count = topic.partitions().orElse(partitions)
             * Math.min(brokers, topic.replicationFactor().orElse(factor));
-        replicas += count;
-        needed += (double) count
-            * (own.orElse(bytes) + (double) topic.longValue("segment.bytes").orElse(segment));
-        location = own.isPresent() && !hasOwn ? topic.location() : location;
-        hasOwn |= own.isPresent();
+        ofTopics.addTopic(
+            count, own.orElse(bytes), defaults.longValue(topic.config(), "segment.bytes"));
+        firstOwnLimit = firstOwnLimit.or(() -> own.map(limit -> topic.location()));
       } else if (own.isPresent() && bytes >= 0) {
         reporter
             .at(
@@ -99,48 +92,28 @@ public final class UnboundedRetention implements LintRule {
             .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);
       }
     }
-    // Reserve space for at least one topic with default settings, because any client may create
-    // such a topic.
-    long ofDefault = partitions * Math.min(brokers, factor);
-    if (bytes > 0 && needed < ofDefault * ((double) bytes + segment)) {
-      replicas = Math.max(replicas, ofDefault);
-      needed = ofDefault * ((double) bytes + segment);
+    // At least one topic with default settings must fit, because any client may create such a
+    // topic.
+    DiskDemand ofDefault = new DiskDemand(defaults, brokers, diskMib.orElse(0L));
+    if (bytes > 0) {
+      ofDefault.addTopic(
+          partitions * Math.min(brokers, factor), bytes, defaults.longValue("log.segment.bytes"));
     }
-    Optional<BigDecimal> disk = totalDiskBytes(node);
-    if (disk.isEmpty() || replicas <= 0) {
-      return;
-    }
-    long onBroker = (replicas + brokers - 1) / brokers;
-    long mebibytes = (long)
-        ((needed / Math.min(brokers, replicas) + maxMetadataLogBytes(options).doubleValue())
-            / BYTES_PER_MIB);
-    long size = (long) (disk.get().doubleValue() / BYTES_PER_MIB);
-    if (mebibytes > size) {
-      RetentionLimits fit = RetentionLimits.forDiskSize(size, onBroker);
-
+    DiskDemand demand = ofTopics.findExcess().isPresent() ? ofTopics : ofDefault;
+    if (diskMib.isPresent() && demand.findExcess().isPresent()) {
+      boolean hasOwnLimits = demand == ofTopics && firstOwnLimit.isPresent();
       reporter
           .at(
-              location,
-              "%s up to %s MiB, including active segments and metadata, but the disk has only %s MiB"
-                  .formatted(
-                      onBroker == 1
-                          ? "a partition needs"
-                          : "the " + onBroker + " partitions of a broker need",
-                      mebibytes,
-                      size))
+              firstOwnLimit.orElse(node.declaredConfig().locationOf(RETENTION_BYTES)),
+              demand.findExcess().get())
           .consequence(
               "the disk fills up before size-based retention deletes any records, and the broker exits")
-          .help(
-              (hasOwn ? fit.help("") + " in each topic whose limits are higher" : fit.help("log."))
-                  + DELETION_WARNING)
+          .help((hasOwnLimits
+                  ? demand.topicLimitsHelp() + " in each topic whose limits are higher"
+                  : demand.brokerLimitsHelp())
+              + DELETION_WARNING)
           .about(RETENTION_BYTES);
     }
-  }
-
-  /** Returns the maximum size of the metadata log: its retention size plus the active segment. */
-  private static BigDecimal maxMetadataLogBytes(KafkaNodeConfig options) {
-    return BigDecimal.valueOf(options.longValue("metadata.max.retention.bytes").orElse(0L))
-        .multiply(BigDecimal.valueOf(2));
   }
 
   /**
@@ -148,14 +121,16 @@ public final class UnboundedRetention implements LintRule {
    * controller writes 12 MB a day.
    */
   private static void checkMetadataFitsDisk(KafkaNode node, Reporter reporter) {
-    BigDecimal needed = maxMetadataLogBytes(node.declaredConfig());
-    Optional<BigDecimal> disk = totalDiskBytes(node);
-    if (disk.isPresent() && disk.get().compareTo(needed) < 0) {
+    long needed = DiskDemand.metadataMib(node.declaredConfig().toBrokerConfigWithDefaults());
+    Optional<Long> disk = totalDiskMib(node);
+    if (disk.isPresent()
+        && disk.get() < needed
+        && node.declaredConfig().value("metadata.max.retention.bytes").isPresent()) {
       reporter
           .at(
               node.logDirectories().get(0).volumeLocation(),
-              "the metadata log needs up to %s bytes, but the disk of %s has only %s bytes"
-                  .formatted(needed.toPlainString(), node.podName(), disk.get().toPlainString()))
+              "the metadata log needs up to %s MiB, but the disk of %s has only %s MiB"
+                  .formatted(needed, node.podName(), disk.get()))
           .consequence(
               "the metadata log grows by 12 MB a day even in an idle cluster. After some days the disk is full, and the controller exits")
           .help("request a volume of at least 1Gi");
@@ -163,7 +138,7 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /** Returns the total size of a node's disks, or empty if any size is unknown. */
-  private static Optional<BigDecimal> totalDiskBytes(KafkaNode node) {
+  private static Optional<Long> totalDiskMib(KafkaNode node) {
     BigDecimal disk = BigDecimal.ZERO;
     for (LogDirectory directory : node.logDirectories()) {
       if (directory.size().isEmpty()) {
@@ -171,6 +146,8 @@ public final class UnboundedRetention implements LintRule {
       }
       disk = disk.add(directory.size().get().amount());
     }
-    return disk.signum() > 0 ? Optional.of(disk) : Optional.empty();
+    return disk.signum() > 0
+        ? Optional.of((long) (disk.doubleValue() / BYTES_PER_MIB))
+        : Optional.empty();
   }
 }

@@ -1,0 +1,138 @@
+package io.github.kafkak3s.lint.rules.replication;
+
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kafka.TopicReplication;
+import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.StrimziModel;
+import io.github.kafkak3s.manifests.TopicCreateCommand;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A topic that the provisioner, a script or Strimzi's Topic Operator creates, together with the
+ * facts about its cluster. Rules use this class so that they treat all three alike.
+ */
+public record CreatedTopic(DeclaredTopic topic, Creator creator, TopicReplication replication) {
+  /** The program that creates a topic. */
+  public enum Creator {
+    PROVISIONER("replicationFactor", "the topic's config"),
+    SCRIPT("--replication-factor", "a --config option"),
+    TOPIC_OPERATOR("spec.replicas", "spec.config of the topic");
+
+    private final String factorField;
+    private final String configField;
+
+    Creator(String factorField, String configField) {
+      this.factorField = factorField;
+      this.configField = configField;
+    }
+  }
+
+  /** The known facts about the cluster in which a topic is created. */
+  private record Target(Optional<ReplicaSettings> defaults, int brokers, boolean hasAllBrokers) {
+    static final Target UNKNOWN = new Target(Optional.empty(), 0, false);
+
+    static Target of(KafkaCluster cluster) {
+      int brokers = cluster.brokers().isEmpty() ? 0 : cluster.maxBrokers().orElse(0);
+      return new Target(commonDefaults(cluster), brokers, brokers > 0);
+    }
+
+    static Target of(StrimziModel cluster) {
+      int brokers = cluster.count(Role.BROKER);
+      return new Target(
+          defaultsOf(cluster.config()), brokers, brokers > 0 && cluster.hasAllPools());
+    }
+
+    CreatedTopic with(DeclaredTopic topic, Creator creator) {
+      String name = creator == Creator.PROVISIONER
+          ? "topic " + Texts.quote(topic.name().orElseThrow())
+          : topic.quotedName();
+      return new CreatedTopic(
+          topic,
+          creator,
+          new TopicReplication(
+              name, topic.replicationFactor(), topic.minIsr(), defaults, brokers, hasAllBrokers));
+    }
+  }
+
+  /** Returns the topics that a bundle creates. */
+  public static List<CreatedTopic> findAll(ManifestModel bundle) {
+    // With several clusters, it is unknown which cluster the provisioner or a script connects to.
+    boolean hasOneCluster = bundle.clusters().size() == 1;
+    Target local = hasOneCluster ? Target.of(bundle.clusters().get(0)) : Target.UNKNOWN;
+    List<CreatedTopic> topics = new ArrayList<>();
+    bundle.provisionedTopics().forEach(topic -> topics.add(local.with(topic, Creator.PROVISIONER)));
+    for (TopicCreateCommand call : bundle.topicCalls()) {
+      Target target = local;
+      if (hasOneCluster && call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
+        target = Target.UNKNOWN;
+      } else if (call.mayOverrideReplicationDefaults()) {
+        target = new Target(Optional.empty(), local.brokers(), local.hasAllBrokers());
+      }
+      topics.add(target.with(call.topic(), Creator.SCRIPT));
+    }
+    for (StrimziModel cluster : bundle.strimziClusters()) {
+      Target target = Target.of(cluster);
+      cluster.topics().forEach(topic -> topics.add(target.with(topic, Creator.TOPIC_OPERATOR)));
+    }
+    StrimziModel.checkableTopics(bundle.strimziResourcesWithoutCluster())
+        .forEach(topic -> topics.add(Target.UNKNOWN.with(topic, Creator.TOPIC_OPERATOR)));
+    return topics;
+  }
+
+  private static Optional<ReplicaSettings> defaultsOf(KafkaNodeConfig config) {
+    return ReplicaCounts.ofTopicDefaults(config).map(ReplicaCounts::settings);
+  }
+
+  /** Returns the topic defaults of the brokers, or empty if they are unknown or differ. */
+  private static Optional<ReplicaSettings> commonDefaults(KafkaCluster cluster) {
+    List<Optional<ReplicaSettings>> distinct = cluster.brokers().stream()
+        .map(broker -> defaultsOf(broker.declaredConfig()))
+        .distinct()
+        .toList();
+    return distinct.size() == 1 ? distinct.get(0) : Optional.empty();
+  }
+
+  /**
+   * Reports a finding about the topic. For the provisioner's topics, it is a warning, because the
+   * compiler decides which settings of kafka.yaml are errors.
+   */
+  public Reporter.FindingBuilder report(
+      Reporter reporter, SourceLocation location, String message) {
+    Reporter.FindingBuilder report = reporter.at(topic.object(), location, message);
+    if (creator == Creator.PROVISIONER) {
+      report
+          .severity(Severity.WARNING)
+          .about(topic.minIsr().isPresent() ? DeclaredTopic.MIN_ISR : creator.factorField);
+    }
+    return report;
+  }
+
+  public String factorHelp(long factor) {
+    return "set %s to %s".formatted(creator.factorField, factor);
+  }
+
+  /** Returns advice on raising the replication factor, which may need a reassignment. */
+  String moreReplicasHelp(long factor) {
+    return factorHelp(factor)
+        + switch (creator) {
+          case PROVISIONER -> "";
+          case SCRIPT -> ". To add replicas to an existing topic, run kafka-reassign-partitions.sh";
+          case TOPIC_OPERATOR ->
+            ". To add replicas to an existing topic, enable Cruise Control or run kafka-reassign-partitions.sh";
+        };
+  }
+
+  String minIsrHelp(long minIsr) {
+    return "set min.insync.replicas to %s in %s".formatted(minIsr, creator.configField);
+  }
+}
