@@ -20,6 +20,10 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.github.kafkak3s</groupId>
       <artifactId>kafka-k3s-test-support</artifactId>
       <version>${project.version}</version>

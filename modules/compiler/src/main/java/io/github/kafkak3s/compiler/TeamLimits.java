@@ -17,6 +17,7 @@ import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.util.HashMap;
@@ -85,7 +86,7 @@ public final class TeamLimits {
    * Returns the narrowest field of {@code allow} that an ACL needs; empty if the team may grant it.
    */
   public static Optional<String> missingAllowField(
-      KafkaFile file, IncludeSpec include, User.Permission permission) {
+      KafkaFile file, IncludeSpec include, Acl permission) {
     if (include.find(IncludeSpec.PREFIXES).isEmpty()
         || include.value(IncludeSpec.ALLOW).value(Allow.SUPER_USER)
         || new TeamLimits(file, include, new Findings()).mayGrant(permission)) {
@@ -171,7 +172,7 @@ public final class TeamLimits {
       return;
     }
     Set<List<String>> reportedResources = new HashSet<>();
-    for (User.Permission permission : user.permissions()) {
+    for (Acl permission : user.permissions()) {
       if (!mayGrant(permission)
           && reportedResources.add(List.of(permission.resource(), permission.pattern()))) {
         SourceLocation location = values.stream()
@@ -184,7 +185,7 @@ public final class TeamLimits {
     }
   }
 
-  private boolean mayGrant(User.Permission permission) {
+  private boolean mayGrant(Acl permission) {
     // A deny ACL restricts only the team's own user.
     if (permission.isDenied()) {
       return true;
@@ -200,8 +201,7 @@ public final class TeamLimits {
   }
 
   /** Returns the fields that can allow an ACL on a named resource, the narrowest first. */
-  private static List<Field<Allow, List<Located<String>>>> exceptionsFor(
-      User.Permission permission) {
+  private static List<Field<Allow, List<Located<String>>>> exceptionsFor(Acl permission) {
     if (!permission.resource().equals("topic")) {
       return List.of(permission.resource().equals("group") ? Allow.GROUPS : Allow.TRANSACTIONS);
     }
@@ -224,7 +224,7 @@ public final class TeamLimits {
         .anyMatch(item -> TeamPrefixes.matches(item, nameOrPattern));
   }
 
-  private void reportPermission(User.Permission permission, SourceLocation location) {
+  private void reportPermission(Acl permission, SourceLocation location) {
     String operation = permission.operation();
     String grant = "grant \"%s\" on the %s".formatted(operation, permission.resource());
     if (permission.resource().equals("cluster")) {

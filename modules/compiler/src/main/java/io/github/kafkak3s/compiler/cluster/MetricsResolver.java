@@ -4,12 +4,12 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.INVALID_NAME;
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.Acl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,8 +86,8 @@ record MetricsResolver(Findings findings) {
               .formatted(Metrics.EXPORTER_USER),
           "remove this user, or choose another name");
     }
-    List<Permission> permissions =
-        List.of(new Permission("describe", "topic", "*"), new Permission("describe", "group", "*"));
+    List<Acl> permissions =
+        List.of(Acl.allow("describe", "topic", "*"), Acl.allow("describe", "group", "*"));
     // The exporter transfers no records, so no other default quota can throttle it.
     String quota = "request_percentage";
     Map<String, Integer> quotas = spec.value(KafkaSpec.DEFAULT_QUOTAS).containsKey(quota)

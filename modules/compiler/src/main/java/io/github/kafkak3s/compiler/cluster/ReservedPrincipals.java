@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.Acl;
 import java.util.List;
 
 /** Reports users whose principal is in {@code super.users}, for whom Kafka ignores all ACLs. */
@@ -80,7 +81,7 @@ record ReservedPrincipals(KafkaSpec spec, String cluster, Findings findings) {
 
   private static boolean declaresFullAccess(User user, Located<UserSpec> declaration) {
     return declaration.value().value(UserSpec.SUPER_USER)
-        && user.permissions().stream().noneMatch(User.Permission::isDenied);
+        && user.permissions().stream().noneMatch(Acl::isDenied);
   }
 
   private static String consentOf(Located<UserSpec> declaration) {

@@ -8,7 +8,6 @@ import static io.github.kafkak3s.core.diagnostics.UserRules.MISSING_TOPIC;
 import static io.github.kafkak3s.core.diagnostics.UserRules.STREAMS_WITHOUT_CREATE;
 import static io.github.kafkak3s.core.diagnostics.UserRules.USERS_WITHOUT_AUTHENTICATION;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.compiler.spec.Authentication;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ListenerSpec;
@@ -23,6 +22,7 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import java.util.ArrayList;
@@ -257,10 +257,10 @@ final class SecurityResolver {
             pattern.location(),
             "ACL patterns are not regular expressions, so \".*\" matches only names that start with a dot",
             "write \"*\" to match every name"));
-    Set<Permission> permissions = new LinkedHashSet<>();
+    Set<Acl> permissions = new LinkedHashSet<>();
     if (spec.value(UserSpec.SUPER_USER)) {
       for (Resource resource : Resource.values()) {
-        permissions.add(new Permission("all", toKebabCase(resource), WILDCARD));
+        permissions.add(Acl.allow("all", toKebabCase(resource), WILDCARD));
       }
     }
     addPermissions(permissions, "read", Resource.TOPIC, spec.value(UserSpec.READS));
@@ -270,7 +270,7 @@ final class SecurityResolver {
     if (spec.find(UserSpec.GROUPS).isPresent()) {
       addPermissions(permissions, "read", Resource.GROUP, spec.value(UserSpec.GROUPS));
     } else if (spec.hasDefaultGroup()) {
-      permissions.add(new Permission("read", toKebabCase(Resource.GROUP), name));
+      permissions.add(Acl.allow("read", toKebabCase(Resource.GROUP), name));
     }
     checkTopicCreatePermission(name, spec);
     addPermissions(
@@ -296,7 +296,7 @@ final class SecurityResolver {
                       release.minorVersion()),
               "use one of these operations: " + describeSupportedOperations(resource));
         }
-        permissions.add(new Permission(
+        permissions.add(Acl.of(
             acl.value(UserSpec.Acl.TYPE) == PermissionType.DENY,
             toKebabCase(operation.value()),
             toKebabCase(resource),
@@ -367,12 +367,9 @@ final class SecurityResolver {
   }
 
   private static void addPermissions(
-      Set<Permission> permissions,
-      String operation,
-      Resource resource,
-      List<Located<String>> patterns) {
+      Set<Acl> permissions, String operation, Resource resource, List<Located<String>> patterns) {
     for (String pattern : Located.withoutLocations(patterns)) {
-      permissions.add(new Permission(operation, toKebabCase(resource), pattern));
+      permissions.add(Acl.allow(operation, toKebabCase(resource), pattern));
     }
   }
 

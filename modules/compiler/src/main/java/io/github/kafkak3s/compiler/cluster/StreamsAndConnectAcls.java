@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
+import io.github.kafkak3s.core.kafka.Acl;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,33 +20,33 @@ final class StreamsAndConnectAcls {
    * Returns the ACLs of a Kafka Streams application, which creates its changelog and repartition
    * topics and deletes processed records.
    */
-  static List<Permission> ofStreams(String applicationId) {
+  static List<Acl> ofStreams(String applicationId) {
     String own = applicationId + "-*";
     return List.of(
-        new Permission("create", TOPIC, own),
-        new Permission("read", TOPIC, own),
-        new Permission("write", TOPIC, own),
-        new Permission("delete", TOPIC, own),
-        new Permission("read", GROUP, applicationId),
-        new Permission("write", TRANSACTIONAL_ID, own));
+        Acl.allow("create", TOPIC, own),
+        Acl.allow("read", TOPIC, own),
+        Acl.allow("write", TOPIC, own),
+        Acl.allow("delete", TOPIC, own),
+        Acl.allow("read", GROUP, applicationId),
+        Acl.allow("write", TRANSACTIONAL_ID, own));
   }
 
   /**
    * Returns the ACLs of Kafka Connect workers (see "ACL requirements" in the Kafka Connect
    * documentation).
    */
-  static List<Permission> ofConnect(String groupId) {
-    List<Permission> permissions = new ArrayList<>();
+  static List<Acl> ofConnect(String groupId) {
+    List<Acl> permissions = new ArrayList<>();
     for (String topic : connectTopics(groupId)) {
-      permissions.add(new Permission("create", TOPIC, topic));
-      permissions.add(new Permission("read", TOPIC, topic));
-      permissions.add(new Permission("write", TOPIC, topic));
+      permissions.add(Acl.allow("create", TOPIC, topic));
+      permissions.add(Acl.allow("read", TOPIC, topic));
+      permissions.add(Acl.allow("write", TOPIC, topic));
     }
-    permissions.add(new Permission("read", GROUP, groupId));
+    permissions.add(Acl.allow("read", GROUP, groupId));
     // Use a prefix pattern, because each sink connector has its own consumer group.
-    permissions.add(new Permission("read", GROUP, "connect-*"));
-    permissions.add(new Permission("write", TRANSACTIONAL_ID, "connect-cluster-" + groupId));
-    permissions.add(new Permission("write", TRANSACTIONAL_ID, groupId + "-*"));
+    permissions.add(Acl.allow("read", GROUP, "connect-*"));
+    permissions.add(Acl.allow("write", TRANSACTIONAL_ID, "connect-cluster-" + groupId));
+    permissions.add(Acl.allow("write", TRANSACTIONAL_ID, groupId + "-*"));
     return permissions;
   }
 
@@ -58,20 +58,20 @@ final class StreamsAndConnectAcls {
    * @param topics the mirrored topics; MirrorMaker needs read access to them in order to commit
    *     consumer group offsets
    */
-  static List<Permission> ofMirrorMaker(String source, List<String> topics) {
+  static List<Acl> ofMirrorMaker(String source, List<String> topics) {
     List<String> internal = new ArrayList<>();
     for (String purpose : List.of("configs", "offsets", "status", "offset-syncs")) {
       internal.add("mm2-" + purpose + "." + source + ".internal");
     }
     internal.add(source + ".checkpoints.internal");
-    List<Permission> permissions = new ArrayList<>();
+    List<Acl> permissions = new ArrayList<>();
     for (String topic : internal) {
       for (String operation : List.of("create", "read", "write", "describe-configs")) {
-        permissions.add(new Permission(operation, TOPIC, topic));
+        permissions.add(Acl.allow(operation, TOPIC, topic));
       }
     }
-    permissions.add(new Permission("read", GROUP, source + "-mm2"));
-    topics.forEach(topic -> permissions.add(new Permission("read", TOPIC, topic)));
+    permissions.add(Acl.allow("read", GROUP, source + "-mm2"));
+    topics.forEach(topic -> permissions.add(Acl.allow("read", TOPIC, topic)));
     return permissions;
   }
 

@@ -1,12 +1,12 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.DifferenceKind;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.UserDifference;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.net.URLDecoder;
@@ -88,13 +88,13 @@ final class AccessChanges {
     }
     boolean gainsAccess = user.gained().stream()
         .anyMatch(
-            acl -> !acl.isDenied() && user.lost().stream().noneMatch(lost -> lost.covers(acl)));
+            acl -> !acl.isDenied() && user.lost().stream().noneMatch(lost -> lost.contains(acl)));
     return gainsAccess
-        || user.lost().stream().anyMatch(Permission::isDenied)
+        || user.lost().stream().anyMatch(Acl::isDenied)
         || !user.quotasBefore().equals(user.quotasAfter());
   }
 
-  private static String describeGain(Permission acl) {
+  private static String describeGain(Acl acl) {
     if (acl.isDenied()) {
       return "is denied " + describe(acl);
     }
@@ -104,13 +104,13 @@ final class AccessChanges {
     return "gains " + describe(acl);
   }
 
-  private static String describe(Permission acl) {
+  private static String describe(Acl acl) {
     String operation = acl.operation().equals("all") ? "all operations" : acl.operation();
     String host = acl.host().equals("*") ? "" : " from " + acl.host();
     return operation + " on " + resourceOf(acl) + host;
   }
 
-  private static String resourceOf(Permission acl) {
+  private static String resourceOf(Acl acl) {
     if (acl.resource().equals("cluster")) {
       return "the cluster";
     }
@@ -119,7 +119,7 @@ final class AccessChanges {
         : acl.resource() + " " + acl.pattern();
   }
 
-  private static String valueOf(Permission acl) {
+  private static String valueOf(Acl acl) {
     String rule = String.join(
         " ", acl.isDenied() ? "deny" : "allow", acl.operation(), acl.resource(), acl.pattern());
     return acl.host().equals("*") ? rule : rule + " " + acl.host();

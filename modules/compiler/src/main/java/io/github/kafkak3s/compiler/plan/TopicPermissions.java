@@ -1,8 +1,7 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
-import io.github.kafkak3s.compiler.transition.UserDifference;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,8 +18,8 @@ final class TopicPermissions {
   private final Map<String, List<Grant>> grantsByPattern = new HashMap<>();
 
   TopicPermissions(StateFile state) {
-    UserDifference.permissionsByUser(state).forEach((user, permissions) -> {
-      for (Permission permission : permissions) {
+    state.acls().forEach((user, permissions) -> {
+      for (Acl permission : permissions) {
         if (!permission.isDenied() && permission.resource().equals("topic")) {
           grantsByPattern
               .computeIfAbsent(permission.pattern(), any -> new ArrayList<>())

@@ -15,6 +15,7 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
@@ -153,7 +154,7 @@ public final class ProvisionState {
   private static void appendUser(User user, StringBuilder text) {
     text.append("user ").append(user.name()).append(user.isAbsent() ? " absent" : "");
     appendSettingsAndNewline(user.quotas(), text);
-    for (User.Permission permission : user.permissions()) {
+    for (Acl permission : user.permissions()) {
       text.append(permission.isDenied() ? "deny " : "allow ")
           .append(String.join(
               " ",

@@ -3,9 +3,9 @@ package io.github.kafkak3s.compiler.transition;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.DEFAULT_GROUP_REVOKED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.USER_DROPPED;
 
-import io.github.kafkak3s.compiler.cluster.User.Permission;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,7 @@ record UserTransitions(IndexedBundle before, IndexedBundle after, BreakingChange
   void checkChanges() {
     List<UserDifference> users = UserDifference.between(before, after);
     checkUndeclared(users);
-    Map<String, Set<Permission>> permissions =
-        UserDifference.permissionsByUser(after.desiredState());
+    Map<String, Set<Acl>> permissions = after.desiredState().acls();
     users.forEach(user -> checkDefaultGroup(user, permissions.getOrDefault(user.name(), Set.of())));
   }
 
@@ -41,13 +40,13 @@ record UserTransitions(IndexedBundle before, IndexedBundle after, BreakingChange
   }
 
   /** Warns if a user gains a group and loses the default group, which has the user's name. */
-  private void checkDefaultGroup(UserDifference user, Set<Permission> remaining) {
+  private void checkDefaultGroup(UserDifference user, Set<Acl> remaining) {
     String name = user.name();
-    boolean isReplaced = user.lost().contains(new Permission(false, "read", "group", name, "*"))
+    boolean isReplaced = user.lost().contains(Acl.allow("read", "group", name))
         && user.gained().stream().anyMatch(UserTransitions::allowsReadingGroup);
     boolean isStillAllowed = remaining.stream()
         .filter(UserTransitions::allowsReadingGroup)
-        .map(Permission::pattern)
+        .map(Acl::pattern)
         .anyMatch(pattern -> pattern.endsWith("*")
             ? name.startsWith(pattern.substring(0, pattern.length() - 1))
             : name.equals(pattern));
@@ -62,7 +61,7 @@ record UserTransitions(IndexedBundle before, IndexedBundle after, BreakingChange
     }
   }
 
-  private static boolean allowsReadingGroup(Permission permission) {
+  private static boolean allowsReadingGroup(Acl permission) {
     return !permission.isDenied()
         && permission.resource().equals("group")
         && List.of("read", "all").contains(permission.operation());

@@ -1,15 +1,14 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 
 /** Builds the JVM options for running a pod locally. */
 record JvmOptions(
@@ -17,8 +16,6 @@ record JvmOptions(
   private static final long MIB = 1 << 20;
   private static final int BROKER_HEAP_MIB = 256;
   private static final int CONTROLLER_HEAP_MIB = 128;
-  private static final Pattern MAX_HEAP = Pattern.compile("-Xmx([0-9]{1,12})([kKmMgGtT]?)");
-
   /**
    * Returns the pod's JVM options.
    *
@@ -59,11 +56,9 @@ record JvmOptions(
 
   /** Returns the {@code -Xmx} value of the given options, in MiB. */
   static int maxHeapMibOf(List<String> options) {
-    return options.stream()
-        .map(JvmOptions::parseMaxHeapMib)
-        .flatMap(Optional::stream)
-        .findFirst()
-        .orElse(BROKER_HEAP_MIB);
+    long mebibytes =
+        HeapSize.explicitMaxMebibytes(String.join(" ", options)).orElse(BROKER_HEAP_MIB);
+    return (int) Math.min(Integer.MAX_VALUE, mebibytes);
   }
 
   private void recordChange(String subject, List<String> from, String to, String reason) {
@@ -96,10 +91,9 @@ record JvmOptions(
    */
   private String heapOption(Optional<String> requestedHeap) {
     List<String> written = optionsFromVariable("KAFKA_HEAP_OPTS");
-    Optional<String> own =
-        written.stream().filter(word -> parseMaxHeapMib(word).isPresent()).findFirst();
-    if (requestedHeap.isEmpty() && own.isPresent() && maxHeapMibOf(written) <= defaultHeapMib()) {
-      return own.get();
+    OptionalLong own = HeapSize.explicitMaxMebibytes(String.join(" ", written));
+    if (requestedHeap.isEmpty() && own.isPresent() && own.getAsLong() <= defaultHeapMib()) {
+      return "-Xmx" + own.getAsLong() + "m";
     }
     String heap = "-Xmx" + requestedHeap.orElseGet(() -> defaultHeapMib() + "m");
     String who = node.isBroker() ? "brokers" : "controllers";
@@ -108,8 +102,8 @@ record JvmOptions(
   }
 
   private void rejectTooSmallHeap(LocalSettings settings) throws LocalException {
-    Optional<Integer> asked = settings.heap().flatMap(heap -> parseMaxHeapMib("-Xmx" + heap));
-    if (asked.isPresent() && node.isBroker() && asked.get() <= logCleanerMib()) {
+    OptionalLong asked = HeapSize.explicitMaxMebibytes("-Xmx" + settings.heap().orElse(""));
+    if (asked.isPresent() && node.isBroker() && asked.getAsLong() <= logCleanerMib()) {
       throw new LocalException(settings.heapParameter() + ": \""
           + settings.heap().get()
           + "\" is too small for " + node.podName() + ", whose log cleaner allocates "
@@ -132,18 +126,6 @@ record JvmOptions(
         .toBrokerConfigWithDefaults()
         .longValue("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
-  }
-
-  private static Optional<Integer> parseMaxHeapMib(String option) {
-    Matcher matcher = MAX_HEAP.matcher(option);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    // Convert the size suffix (k, m, g or t) to a power of 1024. A size without a suffix is in
-    // bytes and gets exponent 0.
-    int unit = " kmgt".indexOf(matcher.group(2).toLowerCase(Locale.ROOT));
-    double bytes = Long.parseLong(matcher.group(1)) * Math.pow(1024, unit);
-    return Optional.of((int) Math.min(Integer.MAX_VALUE, Math.max(1, bytes / MIB)));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.github.kafkak3s.manifests.bundle;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,10 +18,10 @@ public final class LineDiff {
   private static final int MAX_BYTES = 1 << 20;
 
   /**
-   * The maximum number of cells in the longest-common-subsequence table. For larger inputs, all
-   * lines between the first and last difference are shown as replaced.
+   * The most lines to align. Aligning takes quadratic time in the worst case, so longer texts are
+   * shown as replaced between their first and last difference.
    */
-  private static final int MAX_LCS_TABLE_CELLS = 4_000_000;
+  private static final int MAX_ALIGNED_LINES = 4_000;
 
   private record Line(char sign, String text) {}
 
@@ -70,39 +73,28 @@ public final class LineDiff {
       tail++;
     }
     List<Line> out = new ArrayList<>();
-    before.subList(0, head).forEach(line -> out.add(new Line(' ', line)));
-    addLcsDiff(
+    addLines(' ', before.subList(0, head), out);
+    addChanges(
         before.subList(head, before.size() - tail), after.subList(head, after.size() - tail), out);
-    before
-        .subList(before.size() - tail, before.size())
-        .forEach(line -> out.add(new Line(' ', line)));
+    addLines(' ', before.subList(before.size() - tail, before.size()), out);
     return out;
   }
 
-  /** Diffs two lists of lines with the dynamic-programming longest common subsequence algorithm. */
-  private static void addLcsDiff(List<String> before, List<String> after, List<Line> out) {
-    int n = before.size();
-    int m = after.size();
-    int[][] longest = (long) n * m > MAX_LCS_TABLE_CELLS ? null : new int[n + 1][m + 1];
-    for (int i = n - 1; longest != null && i >= 0; i--) {
-      for (int j = m - 1; j >= 0; j--) {
-        longest[i][j] = before.get(i).equals(after.get(j))
-            ? longest[i + 1][j + 1] + 1
-            : Math.max(longest[i + 1][j], longest[i][j + 1]);
-      }
+  private static void addChanges(List<String> before, List<String> after, List<Line> out) {
+    if (before.size() + after.size() > MAX_ALIGNED_LINES) {
+      addLines('-', before, out);
+      addLines('+', after, out);
+      return;
     }
-    int i = 0;
-    int j = 0;
-    while (i < n || j < m) {
-      if (longest != null && i < n && j < m && before.get(i).equals(after.get(j))) {
-        out.add(new Line(' ', before.get(i++)));
-        j++;
-      } else if (i < n && (j == m || longest == null || longest[i + 1][j] >= longest[i][j + 1])) {
-        out.add(new Line('-', before.get(i++)));
-      } else {
-        out.add(new Line('+', after.get(j++)));
-      }
+    for (AbstractDelta<String> delta : DiffUtils.diff(before, after, true).getDeltas()) {
+      boolean isUnchanged = delta.getType() == DeltaType.EQUAL;
+      addLines(isUnchanged ? ' ' : '-', delta.getSource().getLines(), out);
+      addLines('+', isUnchanged ? List.of() : delta.getTarget().getLines(), out);
     }
+  }
+
+  private static void addLines(char sign, List<String> texts, List<Line> out) {
+    texts.forEach(text -> out.add(new Line(sign, text)));
   }
 
   private static void addHunks(List<Line> lines, List<String> out) {

@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.provisioner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
@@ -11,10 +12,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 
@@ -90,6 +94,21 @@ public final class StateFile {
   /** Returns whether the file has a line with the given kind and name. */
   public boolean has(Kind kind, String name) {
     return find(kind, name).isPresent();
+  }
+
+  /** Returns the ACLs of each user in file order, sorted by user. Incomplete lines are ignored. */
+  public Map<String, Set<Acl>> acls() {
+    Map<String, Set<Acl>> acls = new TreeMap<>();
+    for (StateLine line : lines) {
+      List<String> tokens = line.arguments();
+      if ((line.kind() == Kind.ALLOW || line.kind() == Kind.DENY) && tokens.size() >= 4) {
+        String host = tokens.size() > 4 ? tokens.get(4) : Acl.ANY;
+        acls.computeIfAbsent(line.name(), user -> new LinkedHashSet<>())
+            .add(Acl.of(
+                line.kind() == Kind.DENY, tokens.get(1), tokens.get(2), tokens.get(3), host));
+      }
+    }
+    return acls;
   }
 
   /** Returns a new set of the node ids in the lines of a kind, such as {@link Kind#DRAIN}. */

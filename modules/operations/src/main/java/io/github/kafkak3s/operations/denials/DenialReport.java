@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.denials;
 
-import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -8,6 +7,7 @@ import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.core.kafka.DeniedRequest.Need;
@@ -308,9 +308,8 @@ public final class DenialReport {
     }
   }
 
-  private static User.Permission permission(DeniedRequest request, String pattern) {
-    return new User.Permission(
-        false, request.yamlOperation(), request.yamlResource(), pattern, "*");
+  private static Acl permission(DeniedRequest request, String pattern) {
+    return Acl.allow(request.yamlOperation(), request.yamlResource(), pattern);
   }
 
   private void grantAcl(DeniedRequest request, String pattern) {

@@ -1,12 +1,12 @@
 package io.github.kafkak3s.operations.denials;
 
 import io.github.kafkak3s.compiler.TeamLimits;
-import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -100,7 +100,7 @@ final class SuggestedEdits {
    *
    * @param acl the ACL that the item grants
    */
-  void grant(String user, String field, Object item, User.Permission acl) {
+  void grant(String user, String field, Object item, Acl acl) {
     SourceLocation location = file.tree().keyLocationOf("spec", "users", user, field);
     Optional<TeamFile> team = teamOf(location.file());
     Optional<String> allowField =

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.kafka.HeapSize;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -44,5 +45,20 @@ final class MemoryFields {
     Map<String, Object> typed = new LinkedHashMap<>();
     amounts.forEach((name, amount) -> typed.put(name, KafkaYamlComposer.parseScalar(amount)));
     return typed;
+  }
+
+  /** Returns the {@code heap} field for JVM options, or an empty string if they set no size. */
+  static String heapOf(String jvmOptions) {
+    long mebibytes = HeapSize.explicitMaxMebibytes(jvmOptions).orElse(0);
+    if (mebibytes <= 0) {
+      return "";
+    }
+    return mebibytes % 1024 == 0 ? mebibytes / 1024 + "g" : mebibytes + "m";
+  }
+
+  /** Returns whether JVM options set the heap size and nothing else. */
+  static boolean setsOnlyHeap(String jvmOptions) {
+    return !heapOf(jvmOptions).isEmpty()
+        && jvmOptions.replaceAll("-Xm[sx]\\w+", "").isBlank();
   }
 }

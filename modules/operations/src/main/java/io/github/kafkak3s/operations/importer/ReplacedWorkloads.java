@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -16,7 +17,6 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
-import io.github.kafkak3s.operations.importer.comparison.HeapOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -230,8 +230,7 @@ final class ReplacedWorkloads {
         || isLocalToScript
         || isSetting
         || switch (name) {
-          case HeapOptions.HEAP_VARIABLE ->
-            value.filter(HeapOptions::setsOnlyHeap).isPresent();
+          case HeapSize.VARIABLE -> value.filter(MemoryFields::setsOnlyHeap).isPresent();
           case TopicImporter.CREATE_TOPICS_VARIABLE -> value.isPresent();
           case DeclaredUsers.CLIENT_USERS ->
             value.isPresent() && !imported.users().isEmpty();

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -7,7 +8,6 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ContainerScript;
-import io.github.kafkak3s.operations.importer.comparison.Acl;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,6 @@ import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
-import io.github.kafkak3s.operations.importer.comparison.HeapOptions;
 import io.github.kafkak3s.operations.importer.comparison.StrimziFacts;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -227,7 +226,7 @@ final class StrimziClusters {
         Map.of(
             "requests", source.consumeStringMap(resources, "resources", "requests"),
             "limits", source.consumeStringMap(resources, "resources", "limits")),
-        HeapOptions.parseMaxHeap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
+        MemoryFields.heapOf("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
         "",
         PodFields.copyFrom(pool.at("template", "pod")));
     shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));

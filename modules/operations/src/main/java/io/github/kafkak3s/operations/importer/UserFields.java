@@ -1,8 +1,7 @@
 package io.github.kafkak3s.operations.importer;
 
-import io.github.kafkak3s.compiler.spec.UserSpec.Resource;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts;
-import io.github.kafkak3s.operations.importer.comparison.Acl;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,13 +25,9 @@ final class UserFields {
   private static final Pattern UNSUPPORTED_SUFFIX = Pattern.compile("(?s)(\\*|[^!-~]).*");
 
   /** The fields that the ACLs in one entry of {@code acls} share. */
-  private record Entry(boolean isDenied, Resource resource, String pattern, String host) {
+  private record Entry(boolean isDenied, String resource, String pattern, String host) {
     static Entry of(Acl acl) {
-      return new Entry(
-          acl.isDenied(),
-          acl.resource(),
-          acl.isPrefix() ? acl.name() + Acl.ANY : acl.name(),
-          acl.host());
+      return new Entry(acl.isDenied(), acl.resource(), acl.pattern(), acl.host());
     }
 
     Map<String, Object> toFields(List<String> operations) {
@@ -41,8 +36,8 @@ final class UserFields {
         fields.put("type", "deny");
       }
       fields.put("operations", operations);
-      fields.put("resource", Acl.yamlName(resource));
-      if (resource != Resource.CLUSTER) {
+      fields.put("resource", resource);
+      if (!resource.equals(Acl.CLUSTER)) {
         fields.put("name", pattern);
       }
       if (!host.equals(Acl.ANY)) {
@@ -84,10 +79,8 @@ final class UserFields {
             .computeIfAbsent(shorthand.get(), field -> new ArrayList<>())
             .add(entry.pattern());
       } else if (acls.stream()
-          .noneMatch(other -> other.covers(acl) && shorthandFor(other).isPresent())) {
-        operations
-            .computeIfAbsent(entry, each -> new ArrayList<>())
-            .add(Acl.yamlName(acl.operation()));
+          .noneMatch(other -> other.authorizes(acl) && shorthandFor(other).isPresent())) {
+        operations.computeIfAbsent(entry, each -> new ArrayList<>()).add(acl.operation());
       }
     }
     Map<String, Object> fields = new LinkedHashMap<>(shorthands);
@@ -132,10 +125,10 @@ final class UserFields {
         || !SHORTHAND_NAME.matcher(acl.name()).matches()) {
       return Optional.empty();
     }
-    boolean isTopic = acl.resource() == Resource.TOPIC;
+    boolean isTopic = acl.resource().equals("topic");
     return switch (acl.operation()) {
-      case READ -> Optional.of(isTopic ? "reads" : "groups");
-      case WRITE -> Optional.of(isTopic ? "writes" : "transactions");
+      case "read" -> Optional.of(isTopic ? "reads" : "groups");
+      case "write" -> Optional.of(isTopic ? "writes" : "transactions");
       default -> Optional.empty();
     };
   }

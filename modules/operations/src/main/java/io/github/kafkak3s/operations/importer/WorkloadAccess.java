@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -7,7 +8,6 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts.UserFacts;
-import io.github.kafkak3s.operations.importer.comparison.Acl;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.importer;
 import io.github.kafkak3s.compiler.cluster.ComputedOptions;
 import io.github.kafkak3s.compiler.spec.StorageSpec;
 import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.KafkaOption;
 import io.github.kafkak3s.core.kafka.Role;
@@ -23,7 +24,6 @@ import io.github.kafkak3s.manifests.start.EnvVariable;
 import io.github.kafkak3s.operations.importer.ImportedNode.Disk;
 import io.github.kafkak3s.operations.importer.ImportedNode.PoolProperties;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
-import io.github.kafkak3s.operations.importer.comparison.HeapOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -88,8 +88,8 @@ final class WorkloadNodes {
               roles,
               readDisk(node),
               readResources(node),
-              HeapOptions.parseMaxHeap(
-                  node.environment().knownValue(HeapOptions.HEAP_VARIABLE).orElse("")),
+              MemoryFields.heapOf(
+                  node.environment().knownValue(HeapSize.VARIABLE).orElse("")),
               node.declaredConfig()
                   .findExplicit(RACK)
                   .flatMap(NodeProperty::value)

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
+import io.github.kafkak3s.core.kafka.HeapSize;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.security;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kubernetes.Names;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.references.BrokerAddress;
@@ -104,6 +105,7 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
     StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap").stream()
         .filter(map -> !name.isEmpty() && clusterLabel(map.labels()).equals(name))
         .toList());
+    Map<String, Set<Acl>> acls = state.acls();
     PodStartupTracer tracer = new PodStartupTracer(new ConfigObjectCache(bundle.set()));
     for (Workload client : bundle.workloads()) {
       if (!bundle.nodesOf(client).isEmpty()) {
@@ -113,7 +115,8 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
       if (user.isPresent() || connectsToCluster(client)) {
         for (Container container : client.containers()) {
           ApplicationSetting.readAll(tracer, client, container).forEach((key, setting) -> {
-            user.ifPresent(each -> checkPermission(client, each, state, key, setting));
+            user.ifPresent(each ->
+                checkPermission(client, each, acls.getOrDefault(each, Set.of()), key, setting));
             checkProtocol(client, key, setting);
           });
         }
@@ -148,7 +151,7 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
   }
 
   private void checkPermission(
-      Workload client, String user, StateFile state, String key, ApplicationSetting setting) {
+      Workload client, String user, Set<Acl> acls, String key, ApplicationSetting setting) {
     boolean isSuperUser = new AuthorizerSettings(cluster.nodes().get(0).declaredConfig())
         .superUsers()
         .map(all -> all.contains(AuthorizerSettings.USER_PREFIX + user)
@@ -160,8 +163,14 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
       }
       for (String item : setting.literalItems()) {
         String resource = access == Access.TRANSACTION_PREFIX ? item + "*" : item;
-        boolean isDenied = hasAcl(state, StateLine.Kind.DENY, user, access, resource);
-        if (isDenied || !hasAcl(state, StateLine.Kind.ALLOW, user, access, resource)) {
+        // A denial for one host may not apply to the application's pods, but a permission may.
+        boolean isDenied = acls.stream()
+            .anyMatch(acl ->
+                acl.authorizes(Acl.of(true, access.operation, access.resource, resource, Acl.ANY)));
+        boolean isAllowed = acls.stream()
+            .anyMatch(acl -> acl.authorizes(
+                Acl.of(false, access.operation, access.resource, resource, acl.host())));
+        if (isDenied || !isAllowed) {
           warn(
                   client,
                   setting,
@@ -185,21 +194,6 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
                 : "add \"%s\" to users.%s.%s")
             .formatted(resource, user, access.field)
         + ", or correct the application's setting";
-  }
-
-  /** Returns whether an ACL line, {@code <user> <operation> <type> <pattern> [<host>]}, applies. */
-  private static boolean hasAcl(
-      StateFile state, StateLine.Kind kind, String user, Access access, String resource) {
-    return state.lines(kind).stream()
-        .map(StateLine::arguments)
-        // A denial for one host may not apply to the application's pods.
-        .filter(acl -> acl.size() == 4 || acl.size() > 4 && kind == StateLine.Kind.ALLOW)
-        .filter(acl -> acl.get(0).equals(user) && acl.get(2).equals(access.resource))
-        .filter(acl -> acl.get(1).equals(access.operation) || acl.get(1).equals("all"))
-        .map(acl -> acl.get(3))
-        .anyMatch(pattern -> pattern.endsWith("*")
-            ? resource.startsWith(pattern.substring(0, pattern.length() - 1))
-            : resource.equals(pattern));
   }
 
   private void checkProtocol(Workload client, String key, ApplicationSetting setting) {

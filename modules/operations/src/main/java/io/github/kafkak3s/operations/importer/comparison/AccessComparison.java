@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.importer.comparison;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts.UserFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +43,14 @@ final class AccessComparison {
       differences.add(new Difference(
           acl.isDenied() ? Harm.MISSING : Harm.MORE_ACCESS,
           path,
-          "Users that get the ACL " + Texts.quote(acl.describe()),
+          "Users that get the ACL " + Texts.quote(describe(acl)),
           name));
     }
     for (Acl acl : aclsNotCovered(before, after)) {
       differences.add(new Difference(
           acl.isDenied() ? Harm.MORE_ACCESS : Harm.MISSING,
           path,
-          "Users that lose the ACL " + Texts.quote(acl.describe()),
+          "Users that lose the ACL " + Texts.quote(describe(acl)),
           name));
     }
     for (String quota : ClusterComparison.keysOf(before.quotas(), after.quotas())) {
@@ -68,7 +69,21 @@ final class AccessComparison {
 
   private static List<Acl> aclsNotCovered(UserFacts user, UserFacts other) {
     return user.acls().stream()
-        .filter(acl -> other.acls().stream().noneMatch(each -> each.covers(acl)))
+        .filter(acl -> other.acls().stream().noneMatch(each -> each.authorizes(acl)))
         .toList();
+  }
+
+  /**
+   * Describes an ACL without a pattern, because a literal name in the old cluster may end in
+   * {@code *}.
+   */
+  private static String describe(Acl acl) {
+    String resource =
+        "the " + acl.resource() + (acl.isPrefix() ? " prefix " : " named ") + acl.name();
+    if (acl.isForAllNames()) {
+      resource = acl.resource().equals(Acl.CLUSTER) ? "the cluster" : "every " + acl.resource();
+    }
+    String host = acl.host().equals(Acl.ANY) ? "" : " from " + acl.host();
+    return (acl.isDenied() ? "deny " : "allow ") + acl.operation() + " on " + resource + host;
   }
 }

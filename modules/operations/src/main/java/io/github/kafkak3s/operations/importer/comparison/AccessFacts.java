@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.importer.comparison;
 
-import io.github.kafkak3s.compiler.spec.UserSpec.Operation;
-import io.github.kafkak3s.compiler.spec.UserSpec.Resource;
+import io.github.kafkak3s.core.kafka.Acl;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,8 +13,9 @@ import java.util.stream.Stream;
  */
 public record AccessFacts(boolean isOpen, Map<String, UserFacts> users) {
   /** The ACLs that are equivalent to being a super user. */
-  public static final List<Acl> FULL_ACCESS = Stream.of(Resource.values())
-      .map(resource -> new Acl(false, Operation.ALL, resource, Acl.ANY, false, Acl.ANY))
+  public static final List<Acl> FULL_ACCESS = Stream.of(
+          "topic", "group", "transactional-id", Acl.CLUSTER)
+      .map(resource -> Acl.allow("all", resource, Acl.ANY))
       .toList();
 
   /** The ACLs of a user, and its quotas by their names in Kafka. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer.comparison;
 
+import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -31,7 +32,7 @@ public record PodFacts(
         .map(other -> other.workload().podLabels());
     return new PodFacts(
         readMemoryLimit(node.container().node()),
-        node.environment().knownValue(HeapOptions.HEAP_VARIABLE).flatMap(PodFacts::parseHeap),
+        node.environment().knownValue(HeapSize.VARIABLE).flatMap(PodFacts::parseHeap),
         avoidsAll(node.workload().podSpec(), peers));
   }
 
@@ -58,8 +59,10 @@ public record PodFacts(
   }
 
   private static Optional<Quantity> parseHeap(String jvmOptions) {
-    return Quantity.parse(
-        HeapOptions.parseMaxHeap(jvmOptions).replace("m", "Mi").replace("g", "Gi"));
+    return HeapSize.explicitMaxMebibytes(jvmOptions).stream()
+        .boxed()
+        .findFirst()
+        .flatMap(size -> Quantity.parse(size + "Mi"));
   }
 
   private static boolean avoidsAll(YamlNode podSpec, Stream<Map<String, String>> labelsOfPods) {

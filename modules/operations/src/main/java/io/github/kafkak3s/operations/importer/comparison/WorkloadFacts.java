@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.importer.comparison;
 
-import io.github.kafkak3s.compiler.spec.UserSpec.Operation;
-import io.github.kafkak3s.compiler.spec.UserSpec.Resource;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.ExternalAccess;
@@ -18,7 +17,6 @@ import io.github.kafkak3s.operations.importer.comparison.AccessFacts.UserFacts;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.ListenerFacts;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.NodeFacts;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.VolumeFacts;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,29 +48,13 @@ public final class WorkloadFacts {
         && !readListeners(bundle, cluster).stream().allMatch(ListenerFacts::isAuthenticated);
     StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap"));
     Map<String, UserFacts> users = new LinkedHashMap<>();
-    // In a state of several ConfigMaps, an ACL can come before its user.
+    Map<String, Set<Acl>> acls = state.acls();
     for (StateLine line : state.lines(StateLine.Kind.USER)) {
-      users.put(line.name(), new UserFacts(new ArrayList<>(), line.settings()));
-    }
-    for (StateLine line : state.lines()) {
-      if (line.kind() == StateLine.Kind.ALLOW || line.kind() == StateLine.Kind.DENY) {
-        users.get(line.name()).acls().add(readAcl(line));
-      }
+      List<Acl> own =
+          acls.getOrDefault(line.name(), Set.of()).stream().map(Acl::normalized).toList();
+      users.put(line.name(), new UserFacts(own, line.settings()));
     }
     return of(bundle, cluster, bundle.provisionedTopics(), new AccessFacts(isOpen, users));
-  }
-
-  private static Acl readAcl(StateLine line) {
-    List<String> arguments = line.arguments();
-    String pattern = arguments.get(3);
-    boolean isPrefix = pattern.length() > 1 && pattern.endsWith(Acl.ANY);
-    return new Acl(
-        line.kind() == StateLine.Kind.DENY,
-        Acl.parse(Operation.class, arguments.get(1)).orElseThrow(),
-        Acl.parse(Resource.class, arguments.get(2)).orElseThrow(),
-        isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern,
-        isPrefix,
-        arguments.size() > 4 ? arguments.get(4) : Acl.ANY);
   }
 
   private static NodeFacts readNode(KafkaCluster cluster, KafkaNode node) {

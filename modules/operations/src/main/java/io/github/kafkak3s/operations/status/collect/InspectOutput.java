@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.collect;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -155,15 +156,15 @@ final class InspectOutput {
     return Optional.of(users);
   }
 
-  private static Access.Acl toAcl(YamlNode acl) {
-    String resource = acl.textAt("resource");
-    return new Access.Acl(
-        acl.textAt("type").equals("deny"),
-        acl.textAt("operation"),
-        resource,
-        resource.equals("cluster") ? "*" : acl.textAt("name"),
-        acl.textAt("patternType").equals("prefixed"),
-        acl.textAt("host"));
+  private static Acl toAcl(YamlNode acl) {
+    return new Acl(
+            acl.textAt("type").equals("deny"),
+            acl.textAt("operation"),
+            acl.textAt("resource"),
+            acl.textAt("name"),
+            acl.textAt("patternType").equals("prefixed"),
+            acl.textAt("host"))
+        .normalized();
   }
 
   private static <T> Map<String, T> mapAt(YamlNode node, String field, Function<String, T> parser) {

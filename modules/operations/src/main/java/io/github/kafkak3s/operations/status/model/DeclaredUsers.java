@@ -1,13 +1,12 @@
 package io.github.kafkak3s.operations.status.model;
 
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The users of the committed manifests, and their rule for all other principals. */
 public final class DeclaredUsers {
@@ -23,35 +22,17 @@ public final class DeclaredUsers {
         .map(StateLine::name)
         .findFirst()
         .orElse("");
-    Map<String, Set<Access.Acl>> acls = Stream.of(StateLine.Kind.ALLOW, StateLine.Kind.DENY)
-        .flatMap(kind -> state.lines(kind).stream())
-        .filter(line -> line.arguments().size() >= 4)
-        .collect(Collectors.groupingBy(
-            StateLine::name, Collectors.mapping(DeclaredUsers::toAcl, Collectors.toSet())));
+    Map<String, Set<Acl>> acls = state.acls();
     for (StateLine user : state.lines(StateLine.Kind.USER)) {
       Map<String, Double> quotas = new TreeMap<>();
       user.settings().forEach((name, value) -> quotas.put(name, Access.parseQuota(value)));
       Set<String> mechanisms =
           usesPasswords() && !user.isAbsent() ? Set.of(authentication) : Set.of();
-      byPrincipal.put(
-          principalOf(user.name()),
-          new Access(mechanisms, acls.getOrDefault(user.name(), Set.of()), quotas));
+      Set<Acl> own = acls.getOrDefault(user.name(), Set.of()).stream()
+          .map(Acl::normalized)
+          .collect(Collectors.toSet());
+      byPrincipal.put(principalOf(user.name()), new Access(mechanisms, own, quotas));
     }
-  }
-
-  /** Reads a line such as {@code allow shop write topic orders*}, which may end in a host. */
-  private static Access.Acl toAcl(StateLine line) {
-    List<String> tokens = line.arguments();
-    String resource = tokens.get(2);
-    String pattern = resource.equals("cluster") ? "*" : tokens.get(3);
-    boolean isPrefix = pattern.length() > 1 && pattern.endsWith("*");
-    return new Access.Acl(
-        line.kind() == StateLine.Kind.DENY,
-        tokens.get(1),
-        resource,
-        isPrefix ? pattern.substring(0, pattern.length() - 1) : pattern,
-        isPrefix,
-        tokens.size() > 4 ? tokens.get(4) : "*");
   }
 
   /** Returns the declared access of each principal. A user with {@code state: absent} has none. */

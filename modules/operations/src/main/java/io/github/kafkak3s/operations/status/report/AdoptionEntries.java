@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.report;
 
 import io.github.kafkak3s.compiler.spec.UserSpec;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import io.github.kafkak3s.operations.status.model.Access;
@@ -133,7 +134,7 @@ public record AdoptionEntries(Provisioning provisioning) {
         .findFirst();
   }
 
-  private static boolean isDeclarable(Access.Acl acl) {
+  private static boolean isDeclarable(Acl acl) {
     // In kafka.yaml, a literal name that ends in an asterisk would become a prefix.
     boolean looksLikePrefix =
         !acl.isPrefix() && acl.name().length() > 1 && acl.name().endsWith("*");
@@ -156,9 +157,8 @@ public record AdoptionEntries(Provisioning provisioning) {
 
   private static Map<String, Object> user(Access access) {
     Map<String, List<Object>> lists = new TreeMap<>();
-    for (Access.Acl acl : access.acls().stream()
-        .sorted(Comparator.comparing(Access.Acl::describe))
-        .toList()) {
+    for (Acl acl :
+        access.acls().stream().sorted(Comparator.comparing(Acl::describe)).toList()) {
       Optional<String> shorthand = shorthandFor(acl);
       lists
           .computeIfAbsent(shorthand.orElse("acls"), field -> new ArrayList<>())
@@ -177,7 +177,7 @@ public record AdoptionEntries(Provisioning provisioning) {
     return fields;
   }
 
-  private static Optional<String> shorthandFor(Access.Acl acl) {
+  private static Optional<String> shorthandFor(Acl acl) {
     if (acl.isDenied()
         || !acl.host().equals("*")
         || !SHORTHAND_PATTERN.matcher(acl.pattern()).matches()) {
@@ -186,7 +186,7 @@ public record AdoptionEntries(Provisioning provisioning) {
     return Optional.ofNullable(SHORTHANDS.get(List.of(acl.operation(), acl.resource())));
   }
 
-  private static Map<String, Object> aclEntry(Access.Acl acl) {
+  private static Map<String, Object> aclEntry(Acl acl) {
     Map<String, Object> entry = Json.object(
         "operations", List.of(acl.operation()), "resource", acl.resource(), "name", acl.pattern());
     if (acl.isDenied()) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
@@ -109,7 +110,7 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
             .orElse(Access.NONE)
             .aclsNotIn(declared)
             .stream()
-            .anyMatch(Access.Acl::isDenied);
+            .anyMatch(Acl::isDenied);
   }
 
   private Problem diagnoseWrongPassword(List<TimedMatch> attempts) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
+import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.operations.status.model.Access;
 import io.github.kafkak3s.operations.status.model.DeclaredUsers;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
@@ -113,7 +114,7 @@ public final class UserProblems {
     if (!actual.mechanisms().containsAll(wanted.mechanisms())) {
       shortfalls.add("has no password, so its clients cannot authenticate");
     }
-    for (Access.Acl acl : actual.aclsNotIn(wanted)) {
+    for (Acl acl : actual.aclsNotIn(wanted)) {
       String difference = "has the undeclared ACL: " + acl.describe();
       if (acl.isDenied()) {
         denials.add(difference);
@@ -121,7 +122,7 @@ public final class UserProblems {
         excess.add(user, difference);
       }
     }
-    for (Access.Acl acl : wanted.aclsNotIn(actual)) {
+    for (Acl acl : wanted.aclsNotIn(actual)) {
       String difference = "lacks the ACL: " + acl.describe();
       if (acl.isDenied() && actual.grantsAnything()) {
         excess.add(user, difference);
@@ -137,9 +138,9 @@ public final class UserProblems {
     }
   }
 
-  private boolean isNarrowedDuringPause(Access.Acl acl, Access wanted, Access actual) {
+  private boolean isNarrowedDuringPause(Acl acl, Access wanted, Access actual) {
     return provisioning.declared().isPaused()
-        && wanted.aclsNotIn(actual).stream().anyMatch(wider -> wider.covers(acl));
+        && wanted.aclsNotIn(actual).stream().anyMatch(wider -> wider.contains(acl));
   }
 
   private void compareQuotas(String user, Access wanted, Access actual) {

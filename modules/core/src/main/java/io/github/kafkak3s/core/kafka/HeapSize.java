@@ -1,10 +1,13 @@
-package io.github.kafkak3s.lint.rules.availability;
+package io.github.kafkak3s.core.kafka;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.OptionalLong;
 
 /** Parses the heap size from JVM options the way HotSpot does. */
-final class HeapSize {
+public final class HeapSize {
+  /** The variable from which Kafka's start script takes the heap options. */
+  public static final String VARIABLE = "KAFKA_HEAP_OPTS";
+
   private static final String[] MAX_SIZE_OPTIONS = {"-Xmx", "-XX:MaxHeapSize="};
   private static final String[] INITIAL_SIZE_OPTIONS = {"-Xms", "-XX:InitialHeapSize="};
   private static final String PERCENTAGE_OPTION = "-XX:MaxRAMPercentage=";
@@ -19,13 +22,13 @@ final class HeapSize {
    * @param options the JVM options, separated by spaces
    * @param memory the container's memory limit in MiB, to which a percentage is applied
    */
-  static OptionalLong maxHeapMebibytes(String options, long memory) {
+  public static OptionalLong maxHeapMebibytes(String options, long memory) {
     OptionalLong size = explicitMaxMebibytes(options);
     if (size.isPresent()) {
       return size;
     }
     OptionalLong share = OptionalLong.empty();
-    for (String option : options.split(" ")) {
+    for (String option : options.split("\\s+")) {
       if (option.startsWith(PERCENTAGE_OPTION)) {
         share = percentageOf(option.substring(PERCENTAGE_OPTION.length()), memory);
       }
@@ -37,17 +40,17 @@ final class HeapSize {
    * Returns the explicit maximum heap size in whole MiB. If it is set more than once, the last
    * option wins.
    */
-  static OptionalLong explicitMaxMebibytes(String options) {
+  public static OptionalLong explicitMaxMebibytes(String options) {
     return lastOptionMebibytes(options, MAX_SIZE_OPTIONS);
   }
 
-  static OptionalLong initialHeapMebibytes(String options) {
+  public static OptionalLong initialHeapMebibytes(String options) {
     return lastOptionMebibytes(options, INITIAL_SIZE_OPTIONS);
   }
 
   private static OptionalLong lastOptionMebibytes(String options, String[] names) {
     OptionalLong size = OptionalLong.empty();
-    for (String option : options.split(" ")) {
+    for (String option : options.split("\\s+")) {
       for (String start : names) {
         if (option.startsWith(start)) {
           size = parseMebibytes(option.substring(start.length()));
