@@ -108,6 +108,8 @@ final class Linter {
       }
     }
     removeSuperseded(input, byRule, superseded);
+    UncertainInputs uncertain = new UncertainInputs(input.bundle());
+    byRule.values().forEach(findings -> findings.replaceAll(uncertain::lowerIfUncertain));
     for (RegisteredRule rule : rules) {
       List<ObjectFinding> findings = byRule.get(rule.rule().id());
       if (findings != null && findings.size() > 1 && !rule.isPerValue()) {

@@ -227,6 +227,11 @@ public record ManifestModel(
    * detect changes that a Job or hook may make to the cluster after startup.
    */
   public boolean hasCommandContaining(String... substrings) {
+    return scripts().stream().anyMatch(script -> ContainerScript.containsAll(script, substrings));
+  }
+
+  /** Returns the command lines and the ConfigMap values, any of which may be a script. */
+  public List<String> scripts() {
     List<String> scripts = new ArrayList<>();
     for (Workload workload : workloads) {
       for (Container container : workload.allContainers()) {
@@ -239,7 +244,7 @@ public record ManifestModel(
     for (K8sObject object : set.ofKind("ConfigMap")) {
       scripts.addAll(K8sObject.toStringMap(object.node().at("data")).values());
     }
-    return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, substrings));
+    return scripts;
   }
 
   /** Returns the topics that scripts create. */

@@ -7,10 +7,10 @@ package io.github.kafkak3s.core.diagnostics;
 public enum Impact {
   /** Kustomize rejects the directory, so nothing in it is applied until this is fixed. */
   NOT_APPLIED,
-  /** An ordinary event, such as a restart, loses records. */
-  RECORDS_LOST,
   /** Pods cannot start or cannot form a quorum. */
   CANNOT_RUN,
+  /** An ordinary event, such as a restart, loses records. */
+  RECORDS_LOST,
   /** Kafka starts, but followers cannot fetch from their leaders. */
   CANNOT_REPLICATE,
   /** Kafka starts, but its pods never become ready. */

@@ -125,7 +125,7 @@ class LintConsoleTest {
   @Test
   void sortsByImpactWithEachCauseBeforeItsAllReleasesTest() {
     assertEquals(
-        List.of("KK6008", "KK8001", "KK2101", "KK2102", "KK1001", "KK7005", "KK9001"),
+        List.of("KK2101", "KK2102", "KK6008", "KK8001", "KK1001", "KK7005", "KK9001"),
         extractErrorRuleIds(lines(
             reportWithErrors(
                 error("KK9001", Impact.OTHER, 1),
@@ -145,10 +145,10 @@ class LintConsoleTest {
         List.of("KK9001", "KK6008", "KK2101", "KK2102", "KK2103"),
         extractErrorRuleIds(lines(
             reportWithErrors(
-                error("KK2102", Impact.CANNOT_RUN, 1).causedBy("KK2103"),
-                error("KK2103", Impact.CANNOT_RUN, 2).causedBy("KK2102"),
-                error("KK2101", Impact.CANNOT_RUN, 0),
-                error("KK6008", Impact.RECORDS_LOST, 3).causedBy("KK9001"),
+                error("KK2102", Impact.RECORDS_LOST, 1).causedBy("KK2103"),
+                error("KK2103", Impact.RECORDS_LOST, 2).causedBy("KK2102"),
+                error("KK2101", Impact.RECORDS_LOST, 0),
+                error("KK6008", Impact.CANNOT_RUN, 3).causedBy("KK9001"),
                 error("KK9001", Impact.OTHER, 4)),
             Map.of(),
             false)));

@@ -102,7 +102,14 @@ public final class ManifestReader {
               .withConsequence(REJECTED_FILE_CONSEQUENCE);
       boolean stopsBuild = finding.severity() == Severity.ERROR
           && isRead.computeIfAbsent(fault.location().file(), set::isReadByKustomize);
-      findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : finding);
+      // A JSON file without an apiVersion holds other data, such as one sample record per line.
+      String file = fault.location().file();
+      boolean isOtherData = !isKey
+          && !stopsBuild
+          && file.endsWith(".json")
+          && !texts.get(file).contains("apiVersion");
+      Finding rated = isOtherData ? finding.withSeverity(Severity.INFO) : finding;
+      findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : rated);
     }
     return set;
   }

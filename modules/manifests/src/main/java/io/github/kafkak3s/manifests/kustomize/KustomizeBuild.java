@@ -263,6 +263,10 @@ public final class KustomizeBuild {
     Map<List<String>, K8sObject> first = new HashMap<>();
     layer.resources.removeIf(resource -> {
       K8sObject object = resource.object();
+      if (resource.gap != null) {
+        // The unsupported construct may have renamed the object.
+        return false;
+      }
       K8sObject other = first.putIfAbsent(BuiltResource.resourceId(object), object);
       boolean isSame = other != null && other.beforeKustomize() == object.beforeKustomize();
       if (isSame || other != null && (resource.isHashed || !other.id().equals(object.id()))) {
@@ -311,8 +315,8 @@ public final class KustomizeBuild {
   }
 
   /**
-   * Marks custom resources as unresolved if {@code crds}, {@code openapi} or {@code buildMetadata}
-   * is set. The first two change how Kustomize transforms them; the last adds annotations.
+   * Records {@code crds}, {@code openapi} and {@code buildMetadata} as unresolved. The first two
+   * change how Kustomize transforms custom resources; the last only adds metadata.
    */
   private void markUnsupportedFields(YamlMap fields, String directory, Layer layer) {
     fields.itemsAt("crds").forEach(path -> files.documents(layer, directory, path, false));
@@ -320,7 +324,8 @@ public final class KustomizeBuild {
       fields
           .get(field)
           .ifPresent(value -> notes.markUnresolved(
-              layer.findResources(object -> !ApiGroups.isBuiltIn(object.group())),
+              layer.findResources(
+                  object -> !ApiGroups.isBuiltIn(object.group()) && !field.equals("buildMetadata")),
               value,
               "what the kustomization changes with " + field));
     }

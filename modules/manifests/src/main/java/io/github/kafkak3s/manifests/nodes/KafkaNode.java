@@ -141,6 +141,14 @@ public record KafkaNode(
     return startMethod().mechanism() == KafkaStartMethod.Mechanism.IMAGE;
   }
 
+  /**
+   * Returns whether Bitnami's entrypoint runs, which adds settings that depend on the image tag.
+   */
+  public boolean mayRunBitnamiEntrypoint() {
+    return image() == KafkaImage.BITNAMI
+        && startMethod().mechanism() != KafkaStartMethod.Mechanism.COMMAND;
+  }
+
   /** Returns the pod template's volume that contains a path in the container, if any. */
   public Optional<YamlMap> volumeAt(String path) {
     return container().mountOf(path).flatMap(mount -> workload().volume(mount.volume()));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The declared or effective configuration of one Kafka node. Immutable.
@@ -46,6 +47,7 @@ import java.util.Optional;
  */
 public final class KafkaNodeConfig {
   private final Map<String, NodeProperty> facts;
+  private final Set<String> overridable;
   private final OptionCatalogue catalogue;
   private final boolean complete;
   private final SourceLocation locationOfAbsent;
@@ -54,16 +56,19 @@ public final class KafkaNodeConfig {
    * Creates a configuration.
    *
    * @param properties the explicit settings and image defaults, in order
+   * @param overridable the names of the properties that an unknown source may override
    * @param catalogue the config properties of the Kafka release
    * @param complete whether every config source could be read
    * @param locationOfAbsent the location for reporting a missing property
    */
   KafkaNodeConfig(
       Map<String, NodeProperty> properties,
+      Set<String> overridable,
       OptionCatalogue catalogue,
       boolean complete,
       SourceLocation locationOfAbsent) {
     this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
+    this.overridable = Set.copyOf(overridable);
     this.catalogue = catalogue;
     this.complete = complete;
     this.locationOfAbsent = locationOfAbsent;
@@ -86,7 +91,8 @@ public final class KafkaNodeConfig {
               PropertyOrigin.FILE,
               Optional.empty()));
     }
-    return new KafkaNodeConfig(properties, catalogue, complete, spec.keyLocationOf("config"));
+    return new KafkaNodeConfig(
+        properties, Set.of(), catalogue, complete, spec.keyLocationOf("config"));
   }
 
   /**
@@ -117,6 +123,13 @@ public final class KafkaNodeConfig {
   /** Returns the explicit settings and image defaults in order, without Kafka's defaults. */
   public Collection<NodeProperty> allProperties() {
     return facts.values();
+  }
+
+  /** Returns the properties that unknown lines or arguments follow, and may override. */
+  public List<NodeProperty> overridableProperties() {
+    return facts.values().stream()
+        .filter(each -> overridable.contains(each.name()))
+        .toList();
   }
 
   public Optional<NodeProperty> findExplicit(String name) {

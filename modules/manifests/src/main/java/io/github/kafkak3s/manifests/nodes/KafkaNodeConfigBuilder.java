@@ -13,10 +13,12 @@ import io.github.kafkak3s.manifests.start.NamespaceInference;
 import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -30,6 +32,7 @@ final class KafkaNodeConfigBuilder {
   private final boolean isMeant;
   private final Optional<NamespaceInference> namespace;
   private final Map<String, NodeProperty> facts = new LinkedHashMap<>();
+  private final Set<String> overridable = new HashSet<>();
   private boolean complete = true;
 
   /**
@@ -51,12 +54,20 @@ final class KafkaNodeConfigBuilder {
     complete = false;
   }
 
+  /**
+   * Records unknown properties, which may override the earlier properties but not the later ones.
+   */
+  private void addUnknownProperties() {
+    complete = false;
+    overridable.addAll(facts.keySet());
+  }
+
   /** Adds the entries of a properties file. */
   void addPropertiesFile(Properties file, PropertyOrigin origin) {
     boolean hasEnvProvider = hasEnvProvider(file);
     for (Entry entry : file.entries()) {
       if (entry.name().indexOf('\0') >= 0) {
-        complete = false;
+        addUnknownProperties();
         continue;
       }
       Optional<EnvVariable> variable =
@@ -139,7 +150,7 @@ final class KafkaNodeConfigBuilder {
       } else if (arguments.get(i).valueIfKnown().isEmpty()) {
         // An argument with an unknown value could override any property, so the configuration is
         // incomplete.
-        complete = false;
+        addUnknownProperties();
       }
       int equals = text.indexOf('=');
       if (pair != null && equals > 0) {
@@ -178,10 +189,11 @@ final class KafkaNodeConfigBuilder {
       text = Placeholders.resolveAsIntended(Placeholders.addBraces(text), environment);
     }
     text = namespace.isPresent() ? namespace.get().fillInNamespace(text) : text;
+    overridable.remove(property.name());
     facts.put(property.name(), text == property.text() ? property : property.withText(text));
   }
 
   KafkaNodeConfig build(OptionCatalogue catalogue, SourceLocation locationOfAbsent) {
-    return new KafkaNodeConfig(facts, catalogue, complete, locationOfAbsent);
+    return new KafkaNodeConfig(facts, overridable, catalogue, complete, locationOfAbsent);
   }
 }

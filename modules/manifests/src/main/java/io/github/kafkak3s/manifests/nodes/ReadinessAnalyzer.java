@@ -57,13 +57,24 @@ public final class ReadinessAnalyzer {
   }
 
   private static boolean usesBrokerPort(KafkaNode node, Probe probe) {
+    // If controller.listener.names is unknown, the voters' port identifies the controller listener.
+    String names = "controller.listener.names";
+    KafkaNodeConfig config = node.declaredConfig();
+    boolean areNamesKnown = config.value(names).isPresent() || config.isDefinitelyUnset(names);
     for (NodeListener listener : node.listeners()) {
-      if (!listener.isController()
-          && usesPort(node, probe, listener.bindAddress().port())) {
+      int port = listener.bindAddress().port();
+      boolean mayBeController = listener.isController()
+          || !areNamesKnown && node.isController() && mayBeVoterPort(node, port);
+      if (!mayBeController && usesPort(node, probe, port)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean mayBeVoterPort(KafkaNode node, int port) {
+    return node.voters().isEmpty()
+        || node.voterList().stream().anyMatch(voter -> voter.port() == port);
   }
 
   private static boolean usesPort(KafkaNode node, Probe probe, int port) {

@@ -72,8 +72,7 @@ final class SampleConfig {
         .filter(traced -> traced.container().equals(pod.container()))
         .filter(traced -> traced.launches().stream().allMatch(SampleConfig::areAllEditsKnown))
         .flatMap(traced -> traced.propertiesFileText().stream())
-        .flatMap(text -> ConfigFile.Properties.of(text).byName().values().stream())
-        .filter(entry -> ShellText.isKnown(entry.name()))
+        .flatMap(text -> ConfigFile.Properties.of(text).certainEntries().stream())
         .map(entry -> {
           boolean isUnchanged = images.contains(entry.location());
           ShellText value = ShellText.ofRaw(entry.value());
@@ -127,17 +126,29 @@ final class SampleConfig {
     // Up to Kafka 3.9, the samples outside config/kraft are for ZooKeeper mode.
     if (sample.group(2) == null
         && catalogue.findBrokerProperty("zookeeper.connect").isPresent()) {
-      return Map.of("log.dirs", "/tmp/kafka-logs");
+      return withSingleReplicas(Map.of("log.dirs", "/tmp/kafka-logs"));
     }
     return switch (sample.group(3)) {
-      case "broker" -> properties("broker", "2", "/tmp/kraft-broker-logs");
+      case "broker" -> withSingleReplicas(properties("broker", "2", "/tmp/kraft-broker-logs"));
       case "controller" -> properties("controller", "1", "/tmp/kraft-controller-logs");
-      default -> properties("broker,controller", "1", "/tmp/kraft-combined-logs");
+      default ->
+        withSingleReplicas(properties("broker,controller", "1", "/tmp/kraft-combined-logs"));
     };
   }
 
   private static Map<String, String> properties(String roles, String id, String directory) {
     return new TreeMap<>(Map.of("process.roles", roles, "node.id", id, "log.dirs", directory));
+  }
+
+  /**
+   * Adds the settings with which every sample for a broker gives the internal topics one replica.
+   */
+  private static Map<String, String> withSingleReplicas(Map<String, String> properties) {
+    Map<String, String> all = new TreeMap<>(properties);
+    all.put("offsets.topic.replication.factor", "1");
+    all.put("transaction.state.log.replication.factor", "1");
+    all.put("transaction.state.log.min.isr", "1");
+    return all;
   }
 
   private static boolean mayModifySampleFile(ProcessLaunch launch, String fileName) {

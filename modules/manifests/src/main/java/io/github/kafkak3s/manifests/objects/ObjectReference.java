@@ -5,8 +5,10 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A reference by name from a workload to another object.
@@ -68,7 +70,14 @@ public record ObjectReference(
   public static List<ObjectReference> findAllIn(Workload workload) {
     List<ObjectReference> references = new ArrayList<>();
     Collector collector = new Collector(references);
-    workload.volumes().forEach(collector::addVolumeReferences);
+    Set<String> mounted = new HashSet<>();
+    workload
+        .allContainers()
+        .forEach(container -> container.mounts().forEach(mount -> mounted.add(mount.volume())));
+    workload
+        .volumes()
+        .forEach(volume ->
+            collector.addVolumeReferences(volume, mounted.contains(volume.textAt("name"))));
     collector.addPodReferences(workload.podSpec());
     for (Container container : workload.allContainers()) {
       collector.addContainerReferences(container);
@@ -93,7 +102,7 @@ public record ObjectReference(
   /** Returns the objects that pod volumes refer to. */
   public static List<ObjectReference> findInVolumes(Iterable<? extends YamlNode> volumes) {
     List<ObjectReference> references = new ArrayList<>();
-    volumes.forEach(new Collector(references)::addVolumeReferences);
+    volumes.forEach(volume -> new Collector(references).addVolumeReferences(volume, true));
     return List.copyOf(references);
   }
 
@@ -102,7 +111,9 @@ public record ObjectReference(
     List<ObjectReference> references = new ArrayList<>();
     Collector collector = new Collector(references);
     for (Container.Mount mount : container.mounts()) {
-      workload.volume(mount.volume()).ifPresent(collector::addVolumeReferences);
+      workload
+          .volume(mount.volume())
+          .ifPresent(volume -> collector.addVolumeReferences(volume, true));
     }
     collector.addContainerReferences(container);
     return List.copyOf(references);
@@ -134,25 +145,29 @@ public record ObjectReference(
           "priorityClassName");
     }
 
-    void addVolumeReferences(YamlNode volume) {
+    /**
+     * The kubelet skips a volume that no container mounts, but the scheduler still needs its PVC.
+     */
+    void addVolumeReferences(YamlNode volume, boolean isMounted) {
       String by = "the volume " + Texts.quote(volume.textAt("name"));
-      addFileReferences(by, volume, "ConfigMap", volume.at("configMap"), "name");
-      addFileReferences(by, volume, "Secret", volume.at("secret"), "secretName");
+      addFileReferences(isMounted, volume, "ConfigMap", volume.at("configMap"), "name");
+      addFileReferences(isMounted, volume, "Secret", volume.at("secret"), "secretName");
       for (YamlNode source : volume.itemsAt("projected", "sources")) {
-        addFileReferences(by, volume, "ConfigMap", source.at("configMap"), "name");
-        addFileReferences(by, volume, "Secret", source.at("secret"), "name");
+        addFileReferences(isMounted, volume, "ConfigMap", source.at("configMap"), "name");
+        addFileReferences(isMounted, volume, "Secret", source.at("secret"), "name");
       }
       String claim = volume.textAt("persistentVolumeClaim", "claimName");
       addReference(ReferencePurpose.CLAIM, by, "PersistentVolumeClaim", claim, "", false, volume);
     }
 
     private void addFileReferences(
-        String referrer, YamlNode volume, String kind, YamlNode source, String nameField) {
+        boolean isMounted, YamlNode volume, String kind, YamlNode source, String nameField) {
       if (source == null) {
         return;
       }
+      String referrer = "the volume " + Texts.quote(volume.textAt("name"));
       String name = source.textAt(nameField);
-      boolean isOptional = source.textAt("optional").equals("true");
+      boolean isOptional = !isMounted || source.textAt("optional").equals("true");
       addReference(ReferencePurpose.FILES, referrer, kind, name, "", isOptional, volume);
       for (YamlNode item : source.itemsAt("items")) {
         addReference(

@@ -6,6 +6,7 @@ import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,19 @@ public record ConfigFile(
         map.put(entry.name(), entry);
       }
       return map;
+    }
+
+    /** Returns the effective entries that no unknown line follows. */
+    public Collection<Entry> certainEntries() {
+      Map<String, Entry> certain = new LinkedHashMap<>();
+      for (Entry entry : entries) {
+        if (entry.name().contains(UNKNOWN_PART)) {
+          certain.clear();
+        } else {
+          certain.put(entry.name(), entry);
+        }
+      }
+      return certain.values();
     }
 
     /** Returns whether the file may contain properties that cannot be determined. */

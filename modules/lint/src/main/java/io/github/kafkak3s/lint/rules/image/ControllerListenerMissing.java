@@ -1,7 +1,6 @@
 package io.github.kafkak3s.lint.rules.image;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -33,7 +32,7 @@ public final class ControllerListenerMissing implements LintRule {
    * on the image tag, so for that image the listeners are known only if they are set explicitly.
    */
   private static boolean areListenersKnown(KafkaNode node) {
-    return node.image() != KafkaImage.BITNAMI
+    return !node.mayRunBitnamiEntrypoint()
         || node.effectiveConfig().findExplicit("listeners").isPresent()
             && node.effectiveConfig().findExplicit("controller.listener.names").isPresent();
   }

@@ -1,7 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
-import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.lint.Reporter;
@@ -126,7 +125,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     // property is missing. KK4009 reports that case.
     boolean isKnown = written.isPresent()
         || node.declaredConfig().isDefinitelyUnset(PROTOCOL_MAP)
-            && node.image() != KafkaImage.BITNAMI
+            && !node.mayRunBitnamiEntrypoint()
             && (!node.isController() || !controllerListenerNames().isEmpty());
     if (!isKnown || pairs.isEmpty()) {
       return;
@@ -200,7 +199,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       return;
     }
     boolean isKnown = written.isPresent()
-        || node.declaredConfig().isComplete() && node.image() != KafkaImage.BITNAMI;
+        || node.declaredConfig().isComplete() && !node.mayRunBitnamiEntrypoint();
     Optional<String> value = node.declaredConfig().value(INTER_BROKER_LISTENER_NAME);
     if (value.isEmpty() && written.isEmpty()) {
       value = node.declaredConfig().value(INTER_BROKER_PROTOCOL);
@@ -256,7 +255,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       Optional<String> mechanism = node.declaredConfig().value(option).map(String::trim);
       boolean isWrong = node.isInterNodeListener(listener)
           && listener.isSasl()
-          && node.image() != KafkaImage.BITNAMI
+          && !node.mayRunBitnamiEntrypoint()
           && mechanism.isPresent()
           && (!listener.isController() || node.declaredConfig().isDefinitelyUnset(option));
       Optional<List<String>> enabled = isWrong ? node.saslMechanisms(listener) : Optional.empty();

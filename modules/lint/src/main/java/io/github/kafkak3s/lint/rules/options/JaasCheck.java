@@ -23,7 +23,8 @@ record JaasCheck(KafkaNode node, Reporter reporter) {
   private static final List<String> JVM_VARIABLE_SUFFIXES = List.of("OPTS", "OPTIONS", "ARGS");
 
   void check() {
-    boolean isKnown = node.image().mapsAllKafkaVariables()
+    boolean isKnown = node.image().hasKnownEntrypoint()
+        && !node.mayRunBitnamiEntrypoint()
         && node.declaredConfig().isComplete()
         && node.environment().isComplete();
     if (node.listeners().stream().noneMatch(NodeListener::isSasl)) {

@@ -20,16 +20,40 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final String PASSWORD = "ssl.keystore.password";
   private static final Pattern PEM_FILE_NAME = Pattern.compile(".*\\.(?:pem|crt|cer|key)");
 
+  private static final Pattern PATH =
+      Pattern.compile("\\.{0,2}/[\\w./-]+|[\\w./-]+\\.(?:pem|crt|cer|key)");
+  private static final List<String> PEM_TEXT_PROPERTIES =
+      List.of("ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.truststore.certificates");
+
   void check() {
     // The image's entrypoint derives key store properties from variables such as
     // KAFKA_SSL_KEYSTORE_CREDENTIALS, so skip the check if that variable may be set.
-    boolean isKnown = node.image().mapsAllKafkaVariables()
+    boolean isKnown = node.image().hasKnownEntrypoint()
+        && !node.mayRunBitnamiEntrypoint()
         && node.environment().isDefinitelyUnset("KAFKA_SSL_KEYSTORE_CREDENTIALS");
     for (NodeListener listener : node.listeners()) {
-      if (isKnown && listener.isEncrypted() && reportIfInvalid(listener)) {
+      if (listener.isEncrypted()
+          && (reportIfPemTextIsPath(listener) || isKnown && reportIfInvalid(listener))) {
         return;
       }
     }
+  }
+
+  private boolean reportIfPemTextIsPath(NodeListener listener) {
+    Optional<NodeProperty> path = PEM_TEXT_PROPERTIES.stream()
+        .flatMap(name -> findExplicitOption(listener, name).stream())
+        .filter(property -> PATH.matcher(property.value().orElse("").trim()).matches())
+        .filter(property -> node.usesBuiltInSslEngineFactory(listener))
+        .findFirst();
+    path.ifPresent(property -> reporter
+        .at(
+            property.definitionLocation(),
+            property.name() + " takes PEM text, but its value is a path")
+        .consequence("Kafka finds no PEM entries in the value and exits at startup")
+        .help(
+            "set config.providers=dir and config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider. Then write each such path as ${dir:<directory>:<file name>}")
+        .about(property.name()));
+    return path.isPresent();
   }
 
   private boolean reportIfInvalid(NodeListener listener) {

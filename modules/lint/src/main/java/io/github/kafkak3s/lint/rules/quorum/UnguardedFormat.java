@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.quorum;
 
+import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
@@ -24,14 +25,20 @@ public final class UnguardedFormat implements ClusterRule {
           (format.formatter() == Formatter.IMAGE || format.formatter() == Formatter.SCRIPT)
               && format.clusterId().filter(String::isEmpty).isEmpty();
       if (formats && format.guard() == EmptyDiskGuard.NONE && usesStaticQuorum(node)) {
+        // An entrypoint has no switch for this, so warnings with a simpler remedy are listed first.
+        boolean isEntrypoint = format.formatter() == Formatter.IMAGE;
         reporter
             .at(
                 format.location(),
                 "a controller automatically formats its disk whenever it starts with an empty disk")
+            .impact(isEntrypoint ? Impact.OTHER : Impact.RECORDS_LOST)
             .consequence(
                 "if a majority of the controllers lose their disks, they elect a leader with an empty log. The brokers then delete their partitions, because the empty log does not list them. All data is lost without an error")
             .help(
-                "format the controllers' disks only when you create the cluster. If a disk is lost later, format its replacement by hand");
+                (isEntrypoint
+                        ? "start Kafka with kafka-server-start.sh instead of the image's entrypoint, and "
+                        : "")
+                    + "format the controllers' disks only when you create the cluster. If a disk is lost later, format its replacement by hand");
       }
     }
   }

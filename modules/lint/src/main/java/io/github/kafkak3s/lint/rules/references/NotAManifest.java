@@ -9,6 +9,8 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.SopsDetector;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * KK1008: reports YAML documents that would be applied but are not Kubernetes objects. Invalid YAML
@@ -31,10 +33,8 @@ public final class NotAManifest implements LintRule {
         // Report an error only if the document appears to be intended as a manifest, because the
         // directory may also contain YAML files of other programs that are never passed to kubectl
         // apply.
-        boolean isMeant = isListed
-            || absent.size() < REQUIRED_FIELDS.size()
-            || stray.at("metadata") != null
-            || stray.at("spec") != null;
+        boolean isMeant =
+            isListed || stray.at("apiVersion") != null || countManifestFields(stray) > 1;
         reporter
             .at(
                 stray.location(),
@@ -47,6 +47,16 @@ public final class NotAManifest implements LintRule {
             .help("add %s, or move the file to another directory".formatted(fields));
       }
     }
+  }
+
+  /**
+   * Counts the typical fields of a manifest. Other data, such as a sample record, can have one by
+   * chance.
+   */
+  private static long countManifestFields(YamlNode document) {
+    return Stream.of(document.at("kind"), document.at("metadata", "name"), document.at("spec"))
+        .filter(Objects::nonNull)
+        .count();
   }
 
   /** Returns whether a document is a Helm values file or Chart.yaml, judging by its file name. */

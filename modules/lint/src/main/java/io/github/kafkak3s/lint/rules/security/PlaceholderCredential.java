@@ -24,7 +24,7 @@ public final class PlaceholderCredential implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
       for (ReadableSecretEntry entry : ReadableSecretEntry.entriesOf(secret)) {
-        if (mayBeCredential(entry.key()) && holdsPlaceholder(entry)) {
+        if (mayBeCredential(entry.key()) && holdsPlaceholder(entry, reporter)) {
           FindingBuilder report = reporter
               .at(
                   secret,
@@ -51,10 +51,11 @@ public final class PlaceholderCredential implements LintRule {
     return NON_CREDENTIAL_SUFFIXES.stream().noneMatch(name::endsWith);
   }
 
-  private static boolean holdsPlaceholder(ReadableSecretEntry entry) {
+  private static boolean holdsPlaceholder(ReadableSecretEntry entry, Reporter reporter) {
     return Placeholder.isPlaceholder(entry.text())
         || Placeholder.isPlaceholder(entry.rawValue())
         || PasswordFinder.findPasswords(entry.text()).stream()
+            .filter(found -> !ReplacedMarkers.isReplaced(found.value(), reporter))
             .anyMatch(found -> Placeholder.isPlaceholder(found.value()));
   }
 }

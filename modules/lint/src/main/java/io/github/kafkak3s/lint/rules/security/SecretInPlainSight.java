@@ -115,7 +115,7 @@ public final class SecretInPlainSight implements LintRule {
     String lower = name.toLowerCase(Locale.ROOT);
     for (String ending : PASSWORD_NAME_SUFFIXES) {
       if (lower.endsWith(ending)) {
-        if (isPassword(text)) {
+        if (isPassword(text) && !ReplacedMarkers.isReplaced(text, reporter)) {
           reportPlainTextPassword(
                   reporter,
                   configMap,
@@ -135,7 +135,7 @@ public final class SecretInPlainSight implements LintRule {
     boolean isKafka = KAFKA_OR_SASL_MENTION.matcher(name).find()
         || KAFKA_OR_SASL_MENTION.matcher(text).find();
     for (PasswordFinder.FoundPassword found : passwords) {
-      if (isPassword(found.value())) {
+      if (isPassword(found.value()) && !ReplacedMarkers.isReplaced(found.value(), reporter)) {
         reportPlainTextPassword(
                 reporter,
                 configMap,
