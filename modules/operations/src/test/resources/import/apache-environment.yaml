@@ -8,13 +8,16 @@ metadata: {name: kafka}
 spec:
   # The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest
   # supported release is 3.9.2 (KK0005).
+  # The cluster gets a new id, because two clusters must not share the id oh-sxaDRTcyAr6pFRbXyzA
+  # (KK2111).
   version: 3.9.2
-  clusterId: oh-sxaDRTcyAr6pFRbXyzA
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -47,9 +50,12 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id oh-sxaDRTcyAr6pFRbXyzA (KK2111).
 #>   - The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: containers[kafka-container].command.

@@ -3,6 +3,8 @@
 # next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
+# The Service kafka is now headless, and clusterIP cannot be changed in place. Delete the old
+# Service before you apply the bundle, or rename the cluster.
 metadata: {name: kafka, namespace: messaging}
 spec:
   # The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more
@@ -42,6 +44,7 @@ spec:
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
 #> Clients must change:
+#>   - The Service kafka is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #>   - The new cluster has no Service for kafka-headless:9092, kafka-headless:9094. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.

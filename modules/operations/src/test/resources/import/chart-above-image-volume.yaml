@@ -5,13 +5,17 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: events, namespace: shop}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id mV3xQeP8S4uTgk1dWc6hRA
+  # (KK2111).
   version: 4.3.1
-  clusterId: mV3xQeP8S4uTgk1dWc6hRA
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -46,8 +50,12 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - queued.max.request.bytes was -1 and is now 106954752.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id mV3xQeP8S4uTgk1dWc6hRA (KK2111).
 #>   - Fields that were not imported from StatefulSet events: securityContext, containers[kafka].command, containers[kafka].args, volumeClaimTemplates[data].

@@ -3,6 +3,8 @@
 # docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap, runAsUser and logDir.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
+# The Service bus is now headless, and clusterIP cannot be changed in place. Delete the old Service
+# before you apply the bundle, or rename the cluster.
 metadata: {name: bus, namespace: bus}
 spec:
   # The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r12 was replaced, because it gets no
@@ -15,6 +17,8 @@ spec:
     create: false
   bootstrap: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -53,6 +57,7 @@ spec:
 
 #> Clients must change:
 #>   - The listener CLIENT was internal (port 9092, SASL_PLAINTEXT, PLAIN) and is now internal (port 9092, SASL_SSL, SCRAM-SHA-512).
+#>   - The Service bus is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #>   - The new cluster has no Service for bus-nodes:9092, bus-nodes:9094. Point clients to bus-bootstrap:9092.
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #>   - Passwords were not imported. Each client gets the permissions that are listed under users.
@@ -67,6 +72,8 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

@@ -7,12 +7,15 @@ metadata: {name: kafka, namespace: kafka-kraft}
 spec:
   # The image docker.io/confluentinc/cp-kafka:7.6.1 was replaced, because its release is not
   # supported. The nearest supported release is 3.9.2 (KK0005).
+  # The cluster gets a new id, because two clusters must not share the id 6PMpHYL9QkeyXRj9Nrp4KA
+  # (KK2111).
   version: 3.9.2
-  clusterId: 6PMpHYL9QkeyXRj9Nrp4KA
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
   # node, set spread: preferred.
@@ -49,9 +52,12 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id 6PMpHYL9QkeyXRj9Nrp4KA (KK2111).
 #>   - The image docker.io/confluentinc/cp-kafka:7.6.1 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: terminationGracePeriodSeconds, securityContext, containers[kafka].command, containers[kafka].args, containers[kafka].startupProbe, containers[kafka].readinessProbe, volumes[config].
 #>   - Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.

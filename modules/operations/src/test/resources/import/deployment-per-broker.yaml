@@ -5,14 +5,16 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: streams}
 spec:
-  # The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not a valid Kafka
-  # UUID, which is 16 bytes in base64url (22 characters, no padding) (KK2111).
+  # The cluster gets a new id, because two clusters must not share the id Mk3OEYBSD34fcwNTJENDM2Qg
+  # (KK2111).
   version: 3.9.0
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -41,7 +43,6 @@ spec:
 # Fields that were not imported from Service kafka-1: type, ports[external].nodePort.
 # Fields that were not imported from Service kafka-2: type, ports[external].nodePort.
 # Fields that were not imported from Service kafka-3: type, ports[external].nodePort.
-# Environment variables that were not imported: CLUSTER_ID.
 # Objects that were not imported: PersistentVolumeClaim kafka-data-1, PersistentVolumeClaim
 # kafka-data-2, PersistentVolumeClaim kafka-data-3.
 # These settings were not imported, because the plugin generates their values: advertised.listeners,
@@ -63,15 +64,16 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id Mk3OEYBSD34fcwNTJENDM2Qg is not a valid Kafka UUID, which is 16 bytes in base64url (22 characters, no padding) (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id Mk3OEYBSD34fcwNTJENDM2Qg (KK2111).
 #>   - Fields that were not imported from Deployment kafka-1: strategy, volumes[data].
 #>   - Fields that were not imported from Deployment kafka-2: strategy, volumes[data].
 #>   - Fields that were not imported from Deployment kafka-3: strategy, volumes[data].
 #>   - Fields that were not imported from Service kafka-1: type, ports[external].nodePort.
 #>   - Fields that were not imported from Service kafka-2: type, ports[external].nodePort.
 #>   - Fields that were not imported from Service kafka-3: type, ports[external].nodePort.
-#>   - Environment variables that were not imported: CLUSTER_ID.

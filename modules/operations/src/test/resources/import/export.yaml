@@ -5,13 +5,16 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: bus, namespace: plant}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id q3mBf0RzTkSVh7nXw2LdYA
+  # (KK2111).
   version: 4.1.0
-  clusterId: q3mBf0RzTkSVh7nXw2LdYA
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -43,7 +46,10 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id q3mBf0RzTkSVh7nXw2LdYA (KK2111).
 #>   - Fields that were not imported from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject, affinity.nodeAffinity, initContainers[owner], initContainers[plugins].

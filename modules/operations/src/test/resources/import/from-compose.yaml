@@ -3,17 +3,22 @@
 # the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
+# The Service queue is now headless, and clusterIP cannot be changed in place. Delete the old
+# Service before you apply the bundle, or rename the cluster.
 metadata: {name: queue, namespace: shop}
 # A script creates topics whose names are not known: from-compose/broker.yaml:54:11.
 spec:
-  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
+  # (KK2111).
   version: 4.1.0
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -51,6 +56,7 @@ spec:
 #>   - A script creates topics whose names are not known: from-compose/broker.yaml:54:11.
 #> Clients must change:
 #>   - The listener HOST was internal (port 9092, PLAINTEXT) and is now removed.
+#>   - The Service queue is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #>   - The new cluster has no Service for queue:9092. Point clients to queue-bootstrap:29092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
@@ -66,8 +72,11 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - Environment variables that were not imported: KAFKA_JMX_PORT.

@@ -3,6 +3,8 @@
 # docs/taking-over-disks.md. For a new cluster, remove clusterId, bootstrap, runAsUser and logDir.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
+# The Service test-kafka-lite is now headless, and clusterIP cannot be changed in place. Delete the
+# old Service before you apply the bundle, or rename the cluster.
 metadata: {name: test-kafka-lite, namespace: default}
 spec:
   version: 4.1.1
@@ -39,6 +41,7 @@ spec:
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles.
 
 #> Clients must change:
+#>   - The Service test-kafka-lite is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #>   - The new cluster has no Service for test-kafka-lite-headless:9094, test-kafka-lite-headless:9092. Point clients to test-kafka-lite-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.

@@ -6,8 +6,8 @@ kind: KafkaCluster
 # The manifests have no namespace, so the cluster's name is used as the namespace.
 metadata: {name: broker}
 spec:
-  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
+  # (KK2111).
   version: 3.9.1
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
@@ -15,6 +15,8 @@ spec:
     create: false
   # The storage of the brokers was of unknown size and is now 10Gi.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 512Mi.
   # The memory limit of the brokers was not set and is now 512Mi.
   nodePools:
     broker:
@@ -49,7 +51,9 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was of unknown size and is now 10Gi.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 512Mi.
 #>   - The memory limit of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - Fields that were not imported from Deployment broker: strategy, nodeName, hostNetwork, volumes[d].

@@ -12,6 +12,9 @@ spec:
     create: false
   # The number of known KRaft controllers was 0 and is now 1.
   # The storage of the brokers was ephemeral or unknown and is now 20Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -77,6 +80,9 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The number of known KRaft controllers was 0 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 20Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).

@@ -5,16 +5,19 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker-dev, namespace: dev}
 spec:
-  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
   # The image apache/kafka was replaced, because its tag names no Kafka release. This is the newest
   # supported release (KK9001).
+  # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
+  # (KK2111).
   version: 4.4.0
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -52,9 +55,12 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The Kafka version was unknown and is now 4.4.0.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - The image apache/kafka was replaced, because its tag names no Kafka release. This is the newest supported release (KK9001).
 #>   - Fields that were not imported from StatefulSet broker-dev: containers[kafka].command, volumeClaimTemplates[data].

@@ -5,14 +5,16 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: broker, namespace: prod}
 spec:
-  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
+  # (KK2111).
   version: 4.1.1
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
   # The heap size of the brokers was not set and is now 1Gi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
   # node, set spread: preferred.
@@ -51,9 +53,11 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The heap size of the brokers was not set and is now 1Gi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - Fields that were not imported from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].
 #>   - Fields that were not imported from PodDisruptionBudget broker: maxUnavailable.

@@ -12,13 +12,16 @@ spec:
   # The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka
   # or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old
   # one (KK0005).
+  # The cluster gets a new id, because two clusters must not share the id bXktY2x1c3Rlci0xMjM0NQ
+  # (KK2111).
   version: 3.9.2
-  clusterId: bXktY2x1c3Rlci0xMjM0NQ
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The number of known KRaft controllers was 0 and is now 3.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -72,11 +75,14 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id bXktY2x1c3Rlci0xMjM0NQ (KK2111).
 #>   - The image registry.internal/team/kafka-kraft:1.4.2 was replaced, because it is not apache/kafka or confluentinc/cp-kafka. Its tag names no supported release, so 3.9.2 may differ from the old one (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: containers[kafka].command.
 #>   - Fields that were not imported from Service kafka-svc: type, ports[kafka-port].nodePort, ports[controller-port].nodePort.

@@ -12,6 +12,8 @@ spec:
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 6Gi.
   # The memory limit of the brokers was not set and is now 6Gi.
   nodePools:
     kafka:
@@ -80,6 +82,8 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 6Gi.
 #>   - The memory limit of the brokers was not set and is now 6Gi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet kafka: containers[exporter], containers[kafka].command, volumes[config].

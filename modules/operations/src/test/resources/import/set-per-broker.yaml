@@ -6,13 +6,16 @@ kind: KafkaCluster
 # The manifests have no namespace, so the cluster's name is used as the namespace.
 metadata: {name: kafka}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id J9eHEoTXSYmLaWxYRi3wNA
+  # (KK2111).
   version: 3.9.2
-  clusterId: J9eHEoTXSYmLaWxYRi3wNA
   image: {repository: confluentinc/cp-kafka, tag: 7.9.1}
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -47,10 +50,13 @@ spec:
 #>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id J9eHEoTXSYmLaWxYRi3wNA (KK2111).
 #>   - Fields that were not imported from StatefulSet kafka1: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka2: metadata.labels.cluster.
 #>   - Fields that were not imported from StatefulSet kafka3: metadata.labels.cluster.

@@ -3,15 +3,21 @@
 # to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
+# The Service kafka is now headless, and clusterIP cannot be changed in place. Delete the old
+# Service before you apply the bundle, or rename the cluster.
 metadata: {name: kafka, namespace: dev}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id JtqIxbw8Rb-wSp20pvBqwA
+  # (KK2111).
   version: 4.1.0
-  clusterId: JtqIxbw8Rb-wSp20pvBqwA
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -36,6 +42,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Clients must change:
+#>   - The Service kafka is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
@@ -43,6 +51,10 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id JtqIxbw8Rb-wSp20pvBqwA (KK2111).

@@ -5,13 +5,16 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: prod}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id lkorDA4qT6W1K_dk0LHvtg
+  # (KK2111).
   version: 4.1.0
-  clusterId: lkorDA4qT6W1K_dk0LHvtg
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -46,9 +49,12 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id lkorDA4qT6W1K_dk0LHvtg (KK2111).
 #>   - Fields that were not imported from StatefulSet kafka: containers[kafka].command, containers[kafka].args.
 #>   - Fields that were not imported from PodDisruptionBudget kafka: maxUnavailable.

@@ -14,6 +14,8 @@ spec:
   # storage.
   # The number of known KRaft controllers was 0 and is now 1.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -43,6 +45,8 @@ spec:
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The number of known KRaft controllers was 0 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.

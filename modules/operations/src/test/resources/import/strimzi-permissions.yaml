@@ -14,6 +14,8 @@ spec:
     create: false
   bootstrap: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -89,6 +91,8 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

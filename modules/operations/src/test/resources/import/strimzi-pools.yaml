@@ -16,6 +16,8 @@ spec:
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
   # node, set spread: preferred.
   # The StorageClass of the controllers was the default class and is now local-path.
+  # The CPU request of the controllers was not set and is now 500m.
+  # The memory request of the controllers was not set and is now 512Mi.
   # The memory limit of the controllers was not set and is now 512Mi.
   # The heap size of the controllers was not set and is now 256Mi.
   # The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -92,6 +94,8 @@ spec:
 #>   - unclean.leader.election.enable was true and is now false (KK3014).
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The StorageClass of the controllers was the default class and is now local-path.
+#>   - The CPU request of the controllers was not set and is now 500m.
+#>   - The memory request of the controllers was not set and is now 512Mi.
 #>   - The memory limit of the controllers was not set and is now 512Mi.
 #>   - The heap size of the controllers was not set and is now 256Mi.
 #>   - The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

@@ -17,6 +17,8 @@ spec:
   # To reuse the old disks instead (docs/taking-over-disks.md), set clusterId and bootstrap: false.
   # In the node pool, also set runAsUser: 1001 and storage.logDir: kafka-log<id>.
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -71,6 +73,8 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

@@ -13,6 +13,8 @@ spec:
     create: false
   bootstrap: false
   # The storage of the brokers was 1Ti + 500Gi and is now 500Gi + 500Gi.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -46,6 +48,8 @@ spec:
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - queued.max.request.bytes was -1 and is now 106954752.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

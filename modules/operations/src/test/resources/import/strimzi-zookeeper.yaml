@@ -15,6 +15,8 @@ spec:
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
   # The number of known KRaft controllers was 0 and is now 3.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
@@ -48,6 +50,8 @@ spec:
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was 3.7.0 and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.

@@ -6,13 +6,16 @@ kind: KafkaCluster
 # The manifests have no namespace, so this namespace was taken from their host names.
 metadata: {name: orders, namespace: shop}
 spec:
+  # The cluster gets a new id, because two clusters must not share the id mB0cT3wZQ2yXk5pV7nR1eg
+  # (KK2111).
   version: 4.1.1
-  clusterId: mB0cT3wZQ2yXk5pV7nR1eg
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The StorageClass of the brokers was the default class and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -40,6 +43,9 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
+#>   - The cluster gets a new id, because two clusters must not share the id mB0cT3wZQ2yXk5pV7nR1eg (KK2111).

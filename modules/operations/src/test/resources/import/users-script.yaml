@@ -5,14 +5,17 @@ apiVersion: kafka-k3s/v1
 kind: KafkaCluster
 metadata: {name: kafka, namespace: script}
 spec:
-  # The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image
-  # apache/kafka, so different clusters would share it (KK2111).
+  # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
+  # (KK2111).
   version: 4.1.0
   namespace:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
+  # The StorageClass of the brokers was not in use or unknown and is now local-path.
+  # The CPU request of the brokers was not set and is now 500m.
+  # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
@@ -73,9 +76,12 @@ spec:
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
+#>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
+#>   - The CPU request of the brokers was not set and is now 500m.
+#>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
-#>   - The cluster gets a new id, because the old id 5L6g3nShT-eMCtK--X86sw is the default of the image apache/kafka, so different clusters would share it (KK2111).
+#>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - Fields that were not imported from Pod kafka: containers[kafka].command.
 #>   - Environment variables that were not imported: ADMIN, PASSWORD, KAFKA_OPTS.

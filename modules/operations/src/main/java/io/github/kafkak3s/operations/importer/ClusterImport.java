@@ -68,6 +68,7 @@ public final class ClusterImport {
    * although the file shows no value.
    */
   private static final Set<List<String>> COMMENTED_FIELDS = Set.of(
+      List.of("metadata"),
       List.of(KafkaYamlComposer.SPEC, "nodePools"),
       List.of(KafkaYamlComposer.SPEC, KafkaYamlComposer.CONFIG, "default.replication.factor"),
       List.of(KafkaYamlComposer.SPEC, KafkaYamlComposer.CONFIG, "min.insync.replicas"));
@@ -169,9 +170,34 @@ public final class ClusterImport {
           Harm.DATA_LOSS,
           List.of(),
           "The new cluster starts with empty disks. To copy the records, see docs/migrating.md"));
+      explainNewClusterId(cluster).ifPresent(difference -> {
+        differences.add(difference);
+        draft.addComment(difference.text(), difference.path());
+      });
     }
     cluster.notes().forEach(note -> note.toDifference().ifPresent(differences::add));
     return new ImportResult(draft.toYaml(), differences, bundle.isPresent());
+  }
+
+  /** Explains why a cluster with empty disks does not get the old id, if that id is known. */
+  private static Optional<Difference> explainNewClusterId(ImportedCluster cluster) {
+    String id = Texts.shortenForDisplay(cluster.storedClusterId());
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> path = List.of(KafkaYamlComposer.SPEC, "version");
+    if (cluster.hasKnownLogDirectories()) {
+      return Optional.of(new Difference(
+          Harm.DATA_LOSS,
+          path,
+          "The old disks cannot be reused, because they store the cluster id %s, which kafka.yaml does not accept (KK2111)."
+              .formatted(id)));
+    }
+    return Optional.of(new Difference(
+        Harm.OTHER,
+        path,
+        "The cluster gets a new id, because two clusters must not share the id %s (KK2111)."
+            .formatted(id)));
   }
 
   /** Lists the client addresses of the old cluster for which no Service is generated. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts;
 import java.util.List;
@@ -96,7 +97,12 @@ public record ImportedCluster(
 
   /** Returns whether kafka.yaml can reuse the disks of the cluster. */
   public boolean canReuseDisks() {
-    return !fields.getOrDefault(CLUSTER_ID, "").equals("") && hasKnownLogDirectories();
+    return ClusterIds.findProblem(storedClusterId()).isEmpty() && hasKnownLogDirectories();
+  }
+
+  /** Returns the cluster id on the old disks, or an empty string if it is unknown. */
+  String storedClusterId() {
+    return fields.getOrDefault(CLUSTER_ID, "").toString();
   }
 
   /** Returns whether the log directory of every Kafka node is known. */

@@ -70,6 +70,8 @@ final class KafkaYamlComposer {
     draft.put(false, CREATE_NAMESPACE);
     if (cluster.canReuseDisks()) {
       draft.put(false, SPEC, "bootstrap");
+    } else if (!cluster.storedClusterId().isEmpty()) {
+      draft.remove(List.of(SPEC, ImportedCluster.CLUSTER_ID));
     } else if (cluster.hasKnownLogDirectories()) {
       Disk disk = cluster.nodes().get(0).poolProperties().disk();
       draft.addComment(
@@ -79,6 +81,7 @@ final class KafkaYamlComposer {
     }
     Map<String, List<ImportedNode>> pools = groupIntoPools();
     pools.forEach(this::putNodePool);
+    resolveTwoControllers(pools);
     if (cluster.nodes().size() > 1) {
       draft.put(true, SPEC, "restarter");
     }
@@ -97,6 +100,40 @@ final class KafkaYamlComposer {
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
     cluster.notes().forEach(note -> draft.addComment(note.toComment(), note.path()));
     return draft;
+  }
+
+  /**
+   * Handles a quorum of two controllers, which tolerates no failure and does not compile by
+   * default. A cluster with empty disks gets a third controller, but existing disks fix the quorum.
+   */
+  private void resolveTwoControllers(Map<String, List<ImportedNode>> pools) {
+    List<ImportedNode> controllers = cluster.nodes().stream()
+        .filter(node -> node.poolProperties().roles().contains(Role.CONTROLLER))
+        .toList();
+    if (controllers.size() != 2) {
+      return;
+    }
+    if (cluster.canReuseDisks()) {
+      draft.put(1, SPEC, "podDisruptionBudget");
+      draft.addComment(
+          "A quorum of two controllers stops during every drain (KK2106).",
+          List.of(SPEC, "podDisruptionBudget"));
+      return;
+    }
+    pools.forEach((name, nodes) -> {
+      if (nodes.contains(controllers.get(1))) {
+        draft.put(nodes.size() + 1, SPEC, POOLS, name, "replicas");
+        int addedId = nodes.get(nodes.size() - 1).id() + 1;
+        if (cluster.nodes().stream().anyMatch(node -> node.id() == addedId)) {
+          int highestId =
+              cluster.nodes().stream().mapToInt(ImportedNode::id).max().orElseThrow();
+          draft.put(highestId + 1, SPEC, POOLS, name, "firstNodeId");
+        }
+      }
+    });
+    draft.addComment(
+        "A third controller was added, because two tolerate no failure (KK2106).",
+        List.of(SPEC, POOLS));
   }
 
   private void putMatchingFields(Predicate<String> filter) {

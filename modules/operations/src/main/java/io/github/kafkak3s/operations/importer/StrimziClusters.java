@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.importer;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.Role;
@@ -71,8 +70,7 @@ final class StrimziClusters {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("version", resolveKafkaVersion());
     fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
-    String id = kafka.node().textAt("status", "clusterId");
-    fields.put("clusterId", ClusterIds.findProblem(id).isEmpty() ? id : "");
+    fields.put(ImportedCluster.CLUSTER_ID, kafka.node().textAt("status", "clusterId"));
     inventory.markReplaced(kafka);
     source.consumeMatching(kafka.node().at("spec"), DEFAULT_OPERATOR_FIELDS);
     source.consumeMatching(spec, "authorization/type=simple");

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.importer;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaImage;
+import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -141,18 +142,13 @@ final class WorkloadClusters {
         .or(() -> node.environment()
             .knownValue("KAFKA_KRAFT_CLUSTER_ID")
             .filter(text -> !node.image().hasKnownEntrypoint()));
-    Optional<String> problem = id.flatMap(ClusterIds::findProblem);
-    if (id.isPresent()) {
-      ClusterIds.canonicalFormIfDifferent(id.get())
-          .or(() -> problem.isEmpty() ? id : Optional.empty())
-          .ifPresentOrElse(
-              usable -> fields.put("clusterId", usable),
-              () -> notes.report(
-                  Harm.OTHER,
-                  "The cluster gets a new id, because the old id %s %s (KK2111)."
-                      .formatted(id.get(), problem.orElse("")),
-                  VERSION));
-    }
+    // Kafka 3.6 and earlier store the canonical spelling of an id. Later releases store it as
+    // given.
+    boolean isNormalized = node.runsReleaseBefore(Threshold.CLUSTER_ID_AS_TEXT);
+    id.filter(text -> isNormalized)
+        .flatMap(ClusterIds::canonicalFormIfDifferent)
+        .or(() -> id)
+        .ifPresent(stored -> fields.put(ImportedCluster.CLUSTER_ID, stored));
   }
 
   /**

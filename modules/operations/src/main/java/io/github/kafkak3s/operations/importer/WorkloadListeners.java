@@ -1,25 +1,32 @@
 package io.github.kafkak3s.operations.importer;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
+import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
+import io.github.kafkak3s.operations.importer.comparison.Harm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the internal and external client listeners of a cluster defined by plain workloads. */
 final class WorkloadListeners {
   private static final List<String> LISTENERS = List.of("spec", "listeners");
+
+  private static final Set<ResolvedHost.Kind> OUTSIDE_HOSTS =
+      Set.of(ResolvedHost.Kind.OUTSIDE, ResolvedHost.Kind.ADDRESS);
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
@@ -44,6 +51,7 @@ final class WorkloadListeners {
         .toList();
     List<NodeListener> inside =
         all.stream().filter(listener -> !outside.containsKey(listener.name())).toList();
+    inside.forEach(this::reportIfAdvertisedOutside);
     List<NodeListener> reachable =
         inside.stream().filter(listener -> !listener.isAdvertisedAsLocalhost()).toList();
     if (!reachable.isEmpty()) {
@@ -76,6 +84,20 @@ final class WorkloadListeners {
       }
     }
     return listeners;
+  }
+
+  /** Reports an advertised address that a proxy or load balancer outside the manifests serves. */
+  private void reportIfAdvertisedOutside(NodeListener listener) {
+    listener
+        .advertisedAddress()
+        .filter(address -> !address.host().isEmpty() && !listener.isAdvertisedByPodIp())
+        .filter(address ->
+            OUTSIDE_HOSTS.contains(bundle.resolve(address.host(), cluster).kind()))
+        .ifPresent(address -> notes.report(
+            Harm.CLIENTS,
+            "The listener %s no longer advertises %s, so clients cannot connect through that address. To keep external access, add a listener with expose."
+                .formatted(listener.name(), Texts.shortenForDisplay(address.host())),
+            LISTENERS));
   }
 
   /**

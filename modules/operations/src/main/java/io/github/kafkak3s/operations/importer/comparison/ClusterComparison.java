@@ -16,7 +16,9 @@ public final class ClusterComparison {
             TopicComparison.compare(before, after),
             SettingComparison.compare(before, after),
             NodeComparison.compare(before, after),
-            ListenerComparison.compare(before.listeners(), after.listeners()))
+            ListenerComparison.compare(before.listeners(), after.listeners()),
+            ListenerComparison.compareServices(
+                before.isHeadlessByService(), after.isHeadlessByService()))
         .flatMap(List::stream)
         .toList();
   }

@@ -13,6 +13,7 @@ public record ClusterFacts(
     Optional<String> version,
     List<NodeFacts> nodes,
     List<ListenerFacts> listeners,
+    Map<String, Boolean> isHeadlessByService,
     Map<String, TopicFacts> topics,
     AccessFacts access) {
   /**

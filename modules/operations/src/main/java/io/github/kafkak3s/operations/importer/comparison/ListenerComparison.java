@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.importer.comparison;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.ListenerFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -43,6 +44,22 @@ final class ListenerComparison {
           "The new listener %s is %s".formatted(added.name(), describe(added))));
     }
     return differences;
+  }
+
+  /**
+   * Finds the Services that keep their name but gain or lose their cluster IP, which is immutable.
+   */
+  static List<Difference> compareServices(
+      Map<String, Boolean> wasHeadless, Map<String, Boolean> isHeadless) {
+    return wasHeadless.keySet().stream()
+        .filter(name ->
+            isHeadless.containsKey(name) && !isHeadless.get(name).equals(wasHeadless.get(name)))
+        .map(name -> new Difference(
+            Harm.CLIENTS,
+            List.of("metadata"),
+            "The Service %s is %s headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster"
+                .formatted(name, isHeadless.get(name) ? "now" : "no longer")))
+        .toList();
   }
 
   private static String describe(ListenerFacts listener) {

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the Kafka version, the number of Kafka nodes, and their storage, memory and placement.
+ * Compares the Kafka version, the number of Kafka nodes, and their storage, resources and
+ * placement.
  */
 final class NodeComparison {
   private static final List<String> POOLS = List.of("spec", "nodePools");
@@ -64,16 +65,10 @@ final class NodeComparison {
       return;
     }
     compareStorage(role, before, after);
-    addIfChanged(
-        Harm.OTHER,
-        "The memory limit of the " + role,
-        describeMemory(before, PodFacts::memoryLimit),
-        describeMemory(after, PodFacts::memoryLimit));
-    addIfChanged(
-        Harm.OTHER,
-        "The heap size of the " + role,
-        describeMemory(before, PodFacts::heap),
-        describeMemory(after, PodFacts::heap));
+    compareAmounts("The CPU request of the " + role, before, after, PodFacts::cpuRequest);
+    compareAmounts("The memory request of the " + role, before, after, PodFacts::memoryRequest);
+    compareAmounts("The memory limit of the " + role, before, after, PodFacts::memoryLimit);
+    compareAmounts("The heap size of the " + role, before, after, PodFacts::heap);
     if (after.size() > 1 && areSeparated(after) && !areSeparated(before)) {
       differences.add(new Difference(
           Harm.OTHER,
@@ -87,7 +82,15 @@ final class NodeComparison {
     return nodes.stream().allMatch(node -> node.pod().isSeparated());
   }
 
-  private static String describeMemory(
+  private void compareAmounts(
+      String name,
+      List<NodeFacts> before,
+      List<NodeFacts> after,
+      Function<PodFacts, Optional<Quantity>> amount) {
+    addIfChanged(Harm.OTHER, name, describeAmounts(before, amount), describeAmounts(after, amount));
+  }
+
+  private static String describeAmounts(
       List<NodeFacts> nodes, Function<PodFacts, Optional<Quantity>> size) {
     return alternatives(nodes.stream()
         .map(node -> size.apply(node.pod()).map(Quantity::toCanonicalForm).orElse("not set")));
@@ -100,13 +103,11 @@ final class NodeComparison {
         "The storage of the " + role,
         alternatives(before.stream().map(NodeComparison::describeSizes)),
         alternatives(after.stream().map(NodeComparison::describeSizes)));
-    if (volumesOf(before).findAny().isPresent()) {
-      addIfChanged(
-          Harm.OTHER,
-          "The StorageClass of the " + role,
-          describeClasses(before),
-          describeClasses(after));
-    }
+    addIfChanged(
+        Harm.OTHER,
+        "The StorageClass of the " + role,
+        describeClasses(before),
+        describeClasses(after));
   }
 
   private void addIfChanged(Harm harm, String name, Object before, Object after) {
@@ -132,6 +133,9 @@ final class NodeComparison {
   }
 
   private static String describeClasses(List<NodeFacts> nodes) {
+    if (volumesOf(nodes).findAny().isEmpty()) {
+      return "not in use or unknown";
+    }
     return alternatives(volumesOf(nodes)
         .map(volume -> volume.storageClass().orElse("the default class"))
         .map(name -> name.isEmpty() ? "none" : name));

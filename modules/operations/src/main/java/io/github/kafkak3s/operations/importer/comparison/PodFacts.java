@@ -18,19 +18,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The memory and the placement of a Kafka node's pod.
+ * The resources and the placement of a Kafka node's pod.
  *
  * @param heap the maximum heap size; empty if it is the image's default or is unknown
  * @param isSeparated whether anti-affinity keeps the pod apart from all pods with the same role
  */
 public record PodFacts(
-    Optional<Quantity> memoryLimit, Optional<Quantity> heap, boolean isSeparated) {
+    Optional<Quantity> cpuRequest,
+    Optional<Quantity> memoryRequest,
+    Optional<Quantity> memoryLimit,
+    Optional<Quantity> heap,
+    boolean isSeparated) {
   static PodFacts of(KafkaCluster cluster, KafkaNode node) {
     Stream<Map<String, String>> peers = cluster.nodes().stream()
         .filter(other ->
             other.index() == 0 && other.isDedicatedController() == node.isDedicatedController())
         .map(other -> other.workload().podLabels());
     return new PodFacts(
+        readRequest(node.container().node(), "cpu"),
+        readRequest(node.container().node(), "memory"),
         readMemoryLimit(node.container().node()),
         node.environment().knownValue(HeapSize.VARIABLE).flatMap(PodFacts::parseHeap),
         avoidsAll(node.workload().podSpec(), peers));
@@ -49,9 +55,17 @@ public record PodFacts(
         field -> pool.spec().at(field) == null ? cluster.spec() : pool.spec();
     YamlNode podSpec = ownerOf.apply("template").at("template", "pod");
     return new PodFacts(
+        readRequest(ownerOf.apply("resources"), "cpu"),
+        readRequest(ownerOf.apply("resources"), "memory"),
         readMemoryLimit(ownerOf.apply("resources")),
         parseHeap("-Xmx" + ownerOf.apply("jvmOptions").textAt("jvmOptions", "-Xmx")),
         podSpec != null && avoidsAll(podSpec, peers));
+  }
+
+  /** Returns a resource request, which defaults to the limit, as in Kubernetes. */
+  private static Optional<Quantity> readRequest(YamlNode owner, String resource) {
+    return Quantity.parse(owner.textAt("resources", "requests", resource))
+        .or(() -> Quantity.parse(owner.textAt("resources", "limits", resource)));
   }
 
   private static Optional<Quantity> readMemoryLimit(YamlNode owner) {

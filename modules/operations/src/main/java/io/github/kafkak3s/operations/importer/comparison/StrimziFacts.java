@@ -15,6 +15,7 @@ import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.VolumeFact
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,6 +45,7 @@ public final class StrimziFacts {
         cluster.version(),
         nodes,
         readListeners(cluster),
+        Map.of(),
         ClusterFacts.topicsByName(
             cluster.appliedTopics().stream().map(StrimziTopic::toDeclaredTopic).toList()),
         access);

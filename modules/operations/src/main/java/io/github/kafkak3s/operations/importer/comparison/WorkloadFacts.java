@@ -11,6 +11,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
+import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.operations.importer.comparison.AccessFacts.UserFacts;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads the facts of a cluster from its workloads, whether they are third-party or generated. */
@@ -36,6 +38,10 @@ public final class WorkloadFacts {
             .map(node -> cluster.oldestRelease().version()),
         cluster.nodes().stream().map(node -> readNode(cluster, node)).toList(),
         readListeners(bundle, cluster),
+        cluster.workloads().stream()
+            .flatMap(workload -> bundle.servicesOf(workload).stream())
+            .collect(Collectors.toMap(
+                Service::name, Service::isHeadless, (first, same) -> first, TreeMap::new)),
         ClusterFacts.topicsByName(topics),
         access);
   }
