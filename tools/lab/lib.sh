@@ -18,6 +18,10 @@ LAB_NAME=kafka-k3s-lab
 CONTROL_PLANE_IP=10.89.0.1
 IN_LAB_NETWORK=(nsenter "--net=/run/netns/$LAB_NAME")
 
+# The file systems of a node: one has the persistent volumes, and the other the emptyDir volumes.
+VOLUMES_MOUNT=/var/lib/rancher/k3s
+KUBELET_MOUNT=/var/lib/kubelet
+
 fail() {
   echo "lab: $*" >&2
   exit 1
