@@ -3,6 +3,8 @@ package io.github.kafkak3s.tasks.build;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.previous.ParentCommit;
+import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.operations.git.CommittedFiles;
 import io.github.kafkak3s.operations.git.DeployedCommits;
 import io.github.kafkak3s.operations.git.GitCheckout;
 import io.github.kafkak3s.operations.git.GitCommit;
@@ -32,7 +34,9 @@ record ParentCommits(Project project) {
           GitRepository.containing(project.outputDirectory(), System.getenv());
       List<GitCommit> commits = repository.existingCommits("HEAD", "MERGE_HEAD");
       if (commits.isEmpty()) {
-        return List.of(new ParentCommit("", CommittedBundles.NONE));
+        boolean isIgnored = CommittedFiles.findIgnored(project.outputDirectory()).stream()
+            .anyMatch(file -> file.endsWith(Bundle.KUSTOMIZATION));
+        return isIgnored ? List.of() : List.of(new ParentCommit("", CommittedBundles.NONE));
       }
       boolean isReverting = !repository.existingCommits("REVERT_HEAD").isEmpty();
       List<ParentCommit> parents = new ArrayList<>();
