@@ -39,8 +39,9 @@ class AddressesTest {
         HostPort.parse(text));
     String listener = "a" + text + ":1";
     Matcher uri = URI.matcher(listener);
+    // Unlike Kafka, the parser rejects a listener name that contains "://".
     assertEquals(
-        uri.matches()
+        uri.matches() && !uri.group(1).contains("://")
             ? Optional.of(new ListenerAddress(
                 uri.group(1).toUpperCase(Locale.ROOT),
                 uri.group(2),
