@@ -11,6 +11,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.fix.LintOutcome;
+import io.github.kafkak3s.tasks.lint.FixTask;
+import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
