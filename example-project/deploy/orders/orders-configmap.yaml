@@ -55,6 +55,7 @@ data:
     connections.max.reauth.ms=600000
     producer.id.expiration.ms=3600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
   orders-1.properties: |
@@ -97,6 +98,7 @@ data:
     connections.max.reauth.ms=600000
     producer.id.expiration.ms=3600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
   orders-2.properties: |
@@ -139,6 +141,7 @@ data:
     connections.max.reauth.ms=600000
     producer.id.expiration.ms=3600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
   client.properties: |
@@ -173,7 +176,7 @@ data:
     metadata=/var/lib/kafka/data/kraft
     copy=$*
     # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
-    if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] &&
+    if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] && [ ! -f "$copy/.incomplete" ] &&
       [ -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
       exit 0
     fi
@@ -187,6 +190,12 @@ data:
         fi
       done
     fi
+    # After an outage, Kafka could elect this broker although its disk is empty. The marker prevents that.
+    if [ ! -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
+      mkdir -p "$metadata"
+      : >"$metadata/new-disk"
+      sync "$metadata"
+    fi
     # Two empty controllers of three would elect each other and erase the cluster. So this one waits until the others
     # confirm that all disks are new, or that they have all metadata.
     if [ ! -d "$metadata/__cluster_metadata-0" ] || [ -f "$metadata/may-format" ]; then
@@ -199,8 +208,20 @@ data:
     fi
     /opt/kafka/bin/kafka-storage.sh format --ignore-formatted \
       --cluster-id=q3mBf0RzTkSVh7nXw2LdYA --config "$config"
+    # Kafka does not sync all files of a new disk, and cannot start if a power cut has emptied one.
+    if [ ! -f "$metadata/__cluster_metadata-0/quorum-state" ]; then
+      sync "$metadata"/* "$metadata" "$volume"
+    fi
     if [ -n "$copy" ]; then
+      : >"$copy/.incomplete"
+      sync "$copy"
       cp -fLR /etc/kafka-k3s/* "$copy/"
+      sync "$copy"/*
+      rm "$copy/.incomplete"
+      sync "$copy"
     fi
   format.policy: |
     bootstrap=true
+    broker.0=orders-0.orders.orders.svc.cluster.local:9094
+    broker.1=orders-1.orders.orders.svc.cluster.local:9094
+    broker.2=orders-2.orders.orders.svc.cluster.local:9094

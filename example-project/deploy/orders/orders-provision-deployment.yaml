@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          586f07cf05ea3a942eb38a4ab195625af3bb4037f2827a8cdbc62608ed1c2794
+          e75c0554023bdf13df9467a2b9fb969b090fe23661ef1afcf366194c375e7ceb
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=afbca4792e
+            - orders=1d3f623ace
           resources:
             requests:
               cpu: 20m

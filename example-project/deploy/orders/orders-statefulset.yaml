@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: afbca4792e
-    kafka-k3s/defaults: "10"
+    kafka-k3s/rollout: 1d3f623ace
+    kafka-k3s/defaults: "11"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
@@ -42,7 +42,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 6f3cdc60b404105d23856a097bf6742495e80cada6fcd680cc39bb019e7c26ef
+        kafka-k3s/config-sha256: 7e5efdd96ec8287f9c8a46a5f60a5d4c6844c4f9511ed0446fb5e2e3438c388f
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

@@ -45,6 +45,7 @@ spec:
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - producer.id.expiration.ms was 86400000 and is now 3600000.

@@ -69,6 +69,7 @@ spec:
 #>   - create.topics was set and is now unset.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - offsets.topic.replication.factor was 3 and is now 1.

@@ -71,6 +71,7 @@ spec:
 #>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - max.connections was 2147483647 and is now 18000.
 #>   - max.connections.per.ip was 2147483647 and is now 5400.
 #>   - metrics.plugin.password was set and is now unset.

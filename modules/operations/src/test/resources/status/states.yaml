@@ -2216,3 +2216,29 @@ kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState
 log: |
   [2026-12-20 18:40:10,441] ERROR Closing socket for 10.42.0.9:9092-10.42.1.5:54236-3-0 because of error (kafka.network.Processor)
   Terminating due to java.lang.OutOfMemoryError: GC overhead limit exceeded
+---
+state: broker that Kafka waits for is down after a power cut
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) were unschedulable."
+partitions: "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\tLastKnownElr: 2\n"
+---
+# Naming the bundle keeps tests from adding a problem to kafka-0, the only broker that can report the partitions.
+state: two brokers wait with new disks
+bundle: smallest
+at: [kafka-1, kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+usage: {kafka-1: newDisk.waiting=1, kafka-2: newDisk.waiting=1}
+partitions: "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\tLastKnownElr: 2\n"
+---
+state: both replicas of a partition have new disks
+bundle: smallest
+at: [kafka-1, kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+usage: {kafka-1: newDisk.waiting=1, kafka-2: newDisk.waiting=1}
+partitions: "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: min.insync.replicas=1\n\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: \tElr: 2\tLastKnownElr: 2\n"
+---
+state: all brokers wait with new disks
+bundle: dedicated
+at: [orders-brokers-0, orders-brokers-1, orders-brokers-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+usage: {orders-brokers-0: newDisk.waiting=1, orders-brokers-1: newDisk.waiting=1, orders-brokers-2: newDisk.waiting=1}

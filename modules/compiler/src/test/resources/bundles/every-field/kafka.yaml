@@ -78,7 +78,7 @@ spec:
   guarantees:
     writes: {nodeFailures: 0, zoneFailures: 0}
     reads: {nodeFailures: 0, zoneFailures: 0}
-    durability: {nodeFailures: 0, zoneFailures: 0}
+    durability: {nodeFailures: 0, zoneFailures: 0, powerCut: false}
     control: {nodeFailures: 0, zoneFailures: 0}
   lint:
     failOn: warning

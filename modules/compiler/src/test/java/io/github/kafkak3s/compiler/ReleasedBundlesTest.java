@@ -114,6 +114,7 @@ class ReleasedBundlesTest {
         case BACKUP_CASE, SEVERAL_POOLS_CASE -> Level.PROGRAM_CONFIG_MAPS;
         case UNATTENDED_CASE, "backup-without-topics", "upgrade", "memory", "overload" ->
           Level.LIVE_READINESS;
+        case "limits", "power-cut" -> Level.OVERLOAD_PROTECTION;
         default -> Level.INITIAL;
       };
       return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
@@ -536,6 +537,17 @@ class ReleasedBundlesTest {
         List.of(BundledProgram.PROVISION, BundledProgram.BACKUP, BundledProgram.RESTARTER)) {
       assertTrue(after.toString().contains(program.jar().sha256()), program::toString);
     }
+  }
+
+  @Test
+  void runningClusterGetsNewDiskGuardWithRestartButNeverSyncsUnasked() throws IOException {
+    writeReleasedProject(new ReleasedBundle("power-cut", Level.OVERLOAD_PROTECTION), project);
+    editKafkaYaml(project, text -> text + "  restart: now\n");
+
+    String configMap = compileToFiles(project).get("kafka/kafka-configmap.yaml");
+
+    assertTrue(configMap.contains("broker.2=kafka-2."), configMap);
+    assertFalse(configMap.contains("flush"), configMap);
   }
 
   @Test

@@ -35,7 +35,7 @@ final class ReleasedProvisioners {
   static Map<String, String> provisionerFiles(ReleasedBundlesTest.ReleasedBundle released)
       throws IOException {
     String kafkaYaml = Files.readString(released.directory().resolve("kafka.yaml"));
-    boolean hasAllPrograms = released.level() == Level.LIVE_READINESS;
+    boolean hasAllPrograms = released.level().compareTo(Level.LIVE_READINESS) >= 0;
     OutputVersions versions =
         hasAllPrograms ? versionsOfFullFixture(released) : earlyVersions(released.level());
     Map<String, String> files = new TreeMap<>();
@@ -69,10 +69,17 @@ final class ReleasedProvisioners {
         true);
   }
 
-  /** Fixtures whose names start with "memory" have the programs of that version. */
+  /** Returns the name of the full fixture that has the same programs as a fixture. */
+  private static String fullFixtureFor(ReleasedBundlesTest.ReleasedBundle released) {
+    if (released.level() == Level.OVERLOAD_PROTECTION) {
+      return "limits";
+    }
+    return released.name().startsWith("memory") ? "memory" : "upgrade";
+  }
+
   private static OutputVersions versionsOfFullFixture(ReleasedBundlesTest.ReleasedBundle released)
       throws IOException {
-    String name = released.name().startsWith("memory") ? "memory" : "upgrade";
+    String name = fullFixtureFor(released);
     KafkaFile file = KafkaFileReader.read(
             "kafka.yaml", readFixtureFile(name + "/kafka.yaml"), new Findings())
         .orElseThrow()

@@ -37,6 +37,7 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
+    log.flush.interval.messages=1
   kafka-1.properties: |
     process.roles=broker,controller
     node.id=1
@@ -64,6 +65,7 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
+    log.flush.interval.messages=1
   kafka-2.properties: |
     process.roles=broker,controller
     node.id=2
@@ -91,6 +93,7 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
+    log.flush.interval.messages=1
   log4j2.yaml: |
     Configuration:
       Appenders:
@@ -112,7 +115,7 @@ data:
     metadata=/var/lib/kafka/data/kraft
     copy=$*
     # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
-    if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] &&
+    if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] && [ ! -f "$copy/.incomplete" ] &&
       [ -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
       exit 0
     fi
@@ -126,6 +129,12 @@ data:
         fi
       done
     fi
+    # After an outage, Kafka could elect this broker although its disk is empty. The marker prevents that.
+    if [ ! -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
+      mkdir -p "$metadata"
+      : >"$metadata/new-disk"
+      sync "$metadata"
+    fi
     # Two empty controllers of three would elect each other and erase the cluster. So this one waits until the others
     # confirm that all disks are new, or that they have all metadata.
     if [ ! -d "$metadata/__cluster_metadata-0" ] || [ -f "$metadata/may-format" ]; then
@@ -138,8 +147,20 @@ data:
     fi
     /opt/kafka/bin/kafka-storage.sh format --ignore-formatted \
       --cluster-id=Kw9wtwHfvLxO-10ea_EaKQ --config "$config"
+    # Kafka does not sync all files of a new disk, and cannot start if a power cut has emptied one.
+    if [ ! -f "$metadata/__cluster_metadata-0/quorum-state" ]; then
+      sync "$metadata"/* "$metadata" "$volume"
+    fi
     if [ -n "$copy" ]; then
+      : >"$copy/.incomplete"
+      sync "$copy"
       cp -fLR /etc/kafka-k3s/* "$copy/"
+      sync "$copy"/*
+      rm "$copy/.incomplete"
+      sync "$copy"
     fi
   format.policy: |
     bootstrap=true
+    broker.0=kafka-0.kafka.kafka.svc.cluster.local:9091
+    broker.1=kafka-1.kafka.kafka.svc.cluster.local:9091
+    broker.2=kafka-2.kafka.kafka.svc.cluster.local:9091

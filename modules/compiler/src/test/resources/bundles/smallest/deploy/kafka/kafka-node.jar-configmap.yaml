@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 36c9880e2572dd2c81703b454a7ac779a3458b41ad9d9b8704b4f8722f535f6d
-    kafka-k3s/program-version: "7"
+    kafka-k3s/jar-sha256: 63cf9044522fed8ca906738e82e7bbab5306757dcf6164bd7fb38dab4b0ec479
+    kafka-k3s/program-version: "8"
 binaryData:
   node.jar: BASE64

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "10"
+    kafka-k3s/defaults: "11"
 spec:
   serviceName: kafka
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 7806b730f09ae84dd2a2ad7cb6cfb0f723315186ed99e880428250ed657baaac
+        kafka-k3s/config-sha256: 765bd1b1bbf60cb197ec349394b1413688919dfc0dffa41343387a91cb071226
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false

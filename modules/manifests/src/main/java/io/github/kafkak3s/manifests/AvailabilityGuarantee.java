@@ -7,7 +7,7 @@ import java.util.Locale;
  * A fault-tolerance guarantee declared in kafka.yaml, such as "writes survive one node failure".
  *
  * @param capability the capability that must keep working
- * @param domain the unit that fails: a Kubernetes node or a zone
+ * @param domain the unit that fails: a Kubernetes node, a zone, or the power of all nodes
  * @param toleratedFailures the number of simultaneous failures to tolerate, 0 or more
  * @param location the location of the guarantee in kafka.yaml
  */
@@ -38,7 +38,9 @@ public record AvailabilityGuarantee(
     /** A Kubernetes node and all pods on it. */
     NODE,
     /** An availability zone and all Kubernetes nodes in it. */
-    ZONE;
+    ZONE,
+    /** The power of all Kubernetes nodes, which keep their disks. Only durability has it. */
+    POWER;
 
     /** Returns the name used in messages. */
     public String displayName() {

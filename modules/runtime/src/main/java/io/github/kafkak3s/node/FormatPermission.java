@@ -1,9 +1,9 @@
 package io.github.kafkak3s.node;
 
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,11 +67,10 @@ final class FormatPermission {
   void grant(Reason reason, Optional<VoterIdentity> identity) throws IOException {
     List<String> lines = new ArrayList<>(List.of(reason.text));
     identity.ifPresent(voter -> lines.addAll(List.of(voter.clusterId(), voter.voters())));
-    Path temporary = Files.write(file.resolveSibling(file.getFileName() + ".part"), lines);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    SyncedFiles.write(file, String.join("\n", lines) + "\n");
   }
 
   void delete() throws IOException {
-    Files.delete(file);
+    SyncedFiles.deleteIfExists(file);
   }
 }

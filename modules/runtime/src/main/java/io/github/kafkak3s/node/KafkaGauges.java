@@ -55,10 +55,7 @@ final class KafkaGauges {
   static Map<String, Long> producerIdsByTopic() {
     Map<String, Long> counts = new HashMap<>();
     try {
-      Object registry = Class.forName("org.apache.kafka.server.metrics.KafkaYammerMetrics")
-          .getMethod("defaultRegistry")
-          .invoke(null);
-      for (Map.Entry<?, ?> metric : ((Map<?, ?>) call(registry, "allMetrics")).entrySet()) {
+      for (Map.Entry<?, ?> metric : ((Map<?, ?>) call(registry(), "allMetrics")).entrySet()) {
         if (call(metric.getKey(), "getName").equals("LogEndOffset")) {
           Optional<Object> log = findLog(metric.getValue(), MAX_DEPTH);
           if (log.isPresent()) {
@@ -92,7 +89,14 @@ final class KafkaGauges {
     return Optional.empty();
   }
 
-  private static Object call(Object target, String getter) throws ReflectiveOperationException {
+  /** Returns the Yammer {@code MetricsRegistry} of the Kafka server. */
+  static Object registry() throws ReflectiveOperationException {
+    return Class.forName("org.apache.kafka.server.metrics.KafkaYammerMetrics")
+        .getMethod("defaultRegistry")
+        .invoke(null);
+  }
+
+  static Object call(Object target, String getter) throws ReflectiveOperationException {
     return target.getClass().getMethod(getter).invoke(target);
   }
 }

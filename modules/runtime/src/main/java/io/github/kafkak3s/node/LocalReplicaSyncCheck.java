@@ -14,12 +14,10 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
-import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
-import org.apache.kafka.common.requests.MetadataRequest;
 
 /**
  * Checks whether this broker's replicas are in sync, according to the broker's own metadata.
@@ -36,8 +34,6 @@ final class LocalReplicaSyncCheck {
    */
   private static final long LEADER_WAIT_SECONDS = 60;
 
-  private static final short METADATA_VERSION = 12;
-
   private final String pod;
   private final int id;
   private final NodeConnection broker;
@@ -46,6 +42,7 @@ final class LocalReplicaSyncCheck {
   private boolean hasBeenInSync;
   private long leadersDue;
   private int partitionsInCluster;
+  private volatile boolean hasOfflinePartitions;
   private Set<TopicPartition> beingAdded = Set.of();
 
   LocalReplicaSyncCheck(NodeProperties node) {
@@ -61,9 +58,7 @@ final class LocalReplicaSyncCheck {
   Optional<String> reasonNotReady() {
     MetadataResponseData metadata;
     try {
-      metadata = (MetadataResponseData) broker.sendIgnoringErrors(new MetadataRequest(
-          new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false),
-          METADATA_VERSION));
+      metadata = broker.fetchMetadata();
     } catch (IOException e) {
       boolean isStarting =
           !hasResponded && (e instanceof ConnectException || e instanceof UnknownHostException);
@@ -88,6 +83,11 @@ final class LocalReplicaSyncCheck {
     return partitionsInCluster;
   }
 
+  /** Returns whether a partition of this broker had no leader. Any thread may call this. */
+  boolean hasOfflinePartitions() {
+    return hasOfflinePartitions;
+  }
+
   void close() {
     broker.close();
   }
@@ -96,12 +96,14 @@ final class LocalReplicaSyncCheck {
     boolean waitsForLeaders = !hasBeenInSync && System.nanoTime() - leadersDue < 0;
     Map<TopicPartition, Integer> leadersOfLagging = new LinkedHashMap<>();
     int replicas = 0;
+    boolean isAnyOffline = false;
     partitionsInCluster = 0;
     for (MetadataResponseTopic topic : metadata.topics()) {
       for (MetadataResponsePartition partition : topic.partitions()) {
         partitionsInCluster++;
         if (partition.replicaNodes().contains(id)) {
           replicas++;
+          isAnyOffline |= partition.leaderId() < 0;
           if (partition.leaderId() < 0 ? waitsForLeaders : !partition.isrNodes().contains(id)) {
             leadersOfLagging.put(
                 new TopicPartition(topic.name(), partition.partitionIndex()), partition.leaderId());
@@ -109,6 +111,7 @@ final class LocalReplicaSyncCheck {
         }
       }
     }
+    hasOfflinePartitions = isAnyOffline;
     if (!leadersOfLagging.isEmpty()) {
       refreshReplicasBeingAdded();
       leadersOfLagging.keySet().removeAll(beingAdded);

@@ -4,16 +4,21 @@ import io.github.kafkak3s.program.admin.BrokerChannel;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Properties;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
 
 /**
  * A {@link BrokerChannel} for the checks in Kafka's pods, which retry after any failure. It reports
  * every failure as an {@link IOException}, including an unreadable certificate. Not thread-safe.
  */
 final class NodeConnection implements Closeable {
+  private static final short METADATA_VERSION = 12;
+
   private final BrokerChannel channel;
 
   /**
@@ -47,6 +52,13 @@ final class NodeConnection implements Closeable {
   /** Sends a request and returns the response, even if the response contains errors. */
   ApiMessage sendIgnoringErrors(AbstractRequest request) throws IOException {
     return exchange(request).data();
+  }
+
+  /** Returns a broker's view of all topics. */
+  MetadataResponseData fetchMetadata() throws IOException {
+    return (MetadataResponseData) sendIgnoringErrors(new MetadataRequest(
+        new MetadataRequestData().setTopics(null).setAllowAutoTopicCreation(false),
+        METADATA_VERSION));
   }
 
   private AbstractResponse exchange(AbstractRequest request) throws IOException {

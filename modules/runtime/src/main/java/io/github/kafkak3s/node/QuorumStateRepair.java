@@ -3,11 +3,10 @@ package io.github.kafkak3s.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.FileOutputStream;
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Works around a Kafka bug that affects the new nodes of a scale-up. A node without a voter list
@@ -38,12 +37,7 @@ final class QuorumStateRepair {
       return;
     }
     ((ObjectNode) state).put(LEADER_FIELD, NO_LEADER);
-    Path next = file.resolveSibling("quorum-state.tmp");
-    try (FileOutputStream out = new FileOutputStream(next.toFile())) {
-      out.write(json.writeValueAsBytes(state));
-      out.getFD().sync();
-    }
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    SyncedFiles.write(file, json.writeValueAsString(state));
     System.out.println("Removed the leader from " + file + ", because its address is unknown.");
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * A Java agent that reports to the readiness probe whether a Kafka node is in sync: whether it has
@@ -29,12 +30,6 @@ public final class ReadinessAgent {
   private static final long HEARTBEAT_MILLIS = 10_000;
   private static final long LINKS_PAUSE_MILLIS = 60_000;
 
-  /** A task that a background thread repeats. */
-  private interface Task {
-    /** Runs once, and returns the milliseconds until the next run. */
-    long run() throws IOException;
-  }
-
   private final String pod;
   private final Path file;
   private final MetadataLogCheck metadataLog;
@@ -53,27 +48,37 @@ public final class ReadinessAgent {
   /** Starts the agent. The JVM calls this before Kafka's main method. */
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
-    NodeProperties node = new NodeProperties(Path.of(arguments.substring(0, comma)));
-    Path file = Path.of(arguments.substring(comma + 1));
+    start(
+        new NodeProperties(Path.of(arguments.substring(0, comma))),
+        Path.of(arguments.substring(comma + 1)));
+  }
+
+  /** Starts the agent, and returns a test of whether the broker has offline partitions. */
+  static BooleanSupplier start(NodeProperties node, Path file) throws IOException {
     // Clear the status left by the previous run of the container.
     writeStatusFile(file, "");
-    repeatInBackground("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
+    BackgroundTask.repeat("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
       Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
       return HEARTBEAT_MILLIS;
     });
+    BooleanSupplier hasOfflinePartitions = () -> false;
     try {
-      repeatInBackground("readiness", FIRST_PAUSE_MILLIS, new ReadinessAgent(node, file)::check);
+      ReadinessAgent agent = new ReadinessAgent(node, file);
+      BackgroundTask.repeat("readiness", FIRST_PAUSE_MILLIS, agent::check);
+      hasOfflinePartitions = () ->
+          agent.replicas.filter(LocalReplicaSyncCheck::hasOfflinePartitions).isPresent();
     } catch (RuntimeException e) {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
     reportUsage(new UsageReporter(node), file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
-      repeatInBackground("backup-links", LINKS_PAUSE_MILLIS, () -> {
+      BackgroundTask.repeat("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());
         return LINKS_PAUSE_MILLIS;
       });
     }
+    return hasOfflinePartitions;
   }
 
   private static void reportUsage(UsageReporter usage, Path file) {
@@ -81,14 +86,14 @@ public final class ReadinessAgent {
     if (port == null) {
       return;
     }
-    repeatInBackground("usage", UsageReporter.PAUSE_MILLIS, () -> {
+    BackgroundTask.repeat("usage", UsageReporter.PAUSE_MILLIS, () -> {
       writeStatusFile(file, usage.measure());
       return UsageReporter.PAUSE_MILLIS;
     });
     try {
       MetricsEndpoint endpoint =
           new MetricsEndpoint(new ServerSocket(Integer.parseInt(port)), usage::prometheusText);
-      repeatInBackground("usage-metrics", FIRST_PAUSE_MILLIS, () -> {
+      BackgroundTask.repeat("usage-metrics", FIRST_PAUSE_MILLIS, () -> {
         endpoint.serveNextRequest();
         return 0;
       });
@@ -114,37 +119,6 @@ public final class ReadinessAgent {
           .or(metadataLog::reasonNotReady);
     } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);
-    }
-  }
-
-  /**
-   * Repeats a task in a daemon thread.
-   *
-   * @param pauseMillis the time before the first run, and after a failed run
-   */
-  private static void repeatInBackground(String name, long pauseMillis, Task task) {
-    Thread thread = new Thread(
-        () -> {
-          try {
-            Thread.sleep(pauseMillis);
-            while (true) {
-              Thread.sleep(runOnce(task, pauseMillis));
-            }
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        },
-        name);
-    thread.setDaemon(true);
-    thread.start();
-  }
-
-  private static long runOnce(Task task, long pauseAfterFailure) {
-    try {
-      return task.run();
-    } catch (IOException | RuntimeException | OutOfMemoryError e) {
-      // Every task repeats its work in the next run. A thread that ended would freeze the status.
-      return pauseAfterFailure;
     }
   }
 

@@ -45,6 +45,9 @@ final class UsageReporter {
     values.put("heap.total", Runtime.getRuntime().maxMemory());
     heapAfterLastCollection().ifPresent(bytes -> values.put("heap.used", bytes));
     putFullestDisk(values);
+    if (new NewDiskMarker(node).blocksStart()) {
+      values.put("newDisk.waiting", 1L);
+    }
     KafkaGauges.connectionsByListener()
         .forEach((listener, count) -> values.put("connections.listener." + listener, count));
     putLargest(

@@ -93,6 +93,11 @@ public final class BareNode {
     return options;
   }
 
+  /** Returns the directory with the properties file, which also stands for {@code /tmp}. */
+  public Path directory() {
+    return directory;
+  }
+
   public String address() {
     return address;
   }

@@ -452,17 +452,24 @@ public final class GeneratedCluster implements AutoCloseable {
   /** Starts the init container of a pod. */
   public InitContainer startInitContainer(String pod) throws IOException {
     logs++;
-    YamlNode configMap = objectsOfKind("ConfigMap").stream()
-        .filter(map -> !map.textAt("data", pod + ".properties").isEmpty())
-        .findFirst()
-        .orElseThrow();
     return new InitContainer(
         machine,
         machine.directory().resolve("init-" + logs),
-        configMap,
+        configMapOf(pod),
         pod,
         nodes.get(pod).options(),
         volumeDirectory(pod).getParent());
+  }
+
+  private YamlNode configMapOf(String pod) {
+    return objectsOfKind("ConfigMap").stream()
+        .filter(map -> !map.textAt("data", pod + ".properties").isEmpty())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public String formatPolicy(String pod) {
+    return configMapOf(pod).textAt("data", "format.policy");
   }
 
   /** Formats and starts new pods without waiting for them to become ready. */

@@ -190,6 +190,13 @@ public final class LoopbackClient implements AutoCloseable {
         sendRequest("consume", topic, group, Integer.toString(records)).get(0)[0]);
   }
 
+  /** Like {@link #consume}, but also counts records that have equal values. */
+  public int consumeAll(String topic, String group, int records)
+      throws IOException, InterruptedException {
+    return Integer.parseInt(
+        sendRequest("consume-all", topic, group, Integer.toString(records)).get(0)[0]);
+  }
+
   /** Returns a topic's current partition count and replication factor. */
   public Topic describeTopic(String name) throws IOException, InterruptedException {
     String[] answer = sendRequest("topic", name).get(0);

@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,7 +121,14 @@ public final class LoopbackClientMain {
       case "produce-large" -> produceLargeRecord(request[1], Integer.parseInt(request[2]));
       case "restrict" -> restrictTopicToPrincipal(request[1], request[2]);
       case "transact" -> produceInTransaction(request[1], Integer.parseInt(request[2]));
-      case "consume" -> consume(request[1], request[2], Integer.parseInt(request[3]));
+      case "consume" ->
+        consume(request[1], request[2], Integer.parseInt(request[3]), ConsumerRecord::value);
+      case "consume-all" ->
+        consume(
+            request[1],
+            request[2],
+            Integer.parseInt(request[3]),
+            each -> each.partition() + "@" + each.offset());
       case "broker" -> printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.servers");
       case "controller" ->
         printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.controllers");
@@ -313,7 +321,11 @@ public final class LoopbackClientMain {
     return sent.size();
   }
 
-  private void consume(String topic, String group, int records) {
+  private void consume(
+      String topic,
+      String group,
+      int records,
+      Function<ConsumerRecord<String, String>, String> identity) {
     Properties options = clientProperties("bootstrap.servers");
     options.put("group.id", group);
     options.put("auto.offset.reset", "earliest");
@@ -326,7 +338,7 @@ public final class LoopbackClientMain {
       consumer.subscribe(List.of(topic));
       while (seen.size() < records && System.nanoTime() < end) {
         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-          seen.add(record.value());
+          seen.add(identity.apply(record));
         }
       }
       consumer.commitSync();

@@ -75,6 +75,20 @@ class GuaranteesTest {
             durability: {nodeFailures: 3}"""));
   }
 
+  @Test
+  void powerCutGuaranteeNamesTopicThatDoesNotSync() throws IOException {
+    String pool = "nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}";
+    String guarantee = "durability: {powerCut: true}";
+    String unsynced = pool + "\ntopics: {clicks: {config: {flush.messages: 1000}}}";
+
+    assertEquals(List.of(), guaranteeFindings(pool, guarantee));
+    assertEquals(List.of(), guaranteeFindings(unsynced, "durability: {powerCut: false}"));
+    assertEquals(
+        List.of(
+            "kafka.yaml:9:28: error KK3508 guarantee-broken: guarantees.durability.powerCut is true, but a power cut of all nodes loses the acknowledged records of about the last 30 seconds (topic \"clicks\") | Kafka acknowledges records before they are on disk | set flush.messages: 1"),
+        guaranteeFindings(unsynced, guarantee));
+  }
+
   /**
    * Settings that the compiler derives must be consistent with the explicit replication settings
    * for default topics.

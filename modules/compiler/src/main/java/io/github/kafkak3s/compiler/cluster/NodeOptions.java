@@ -29,6 +29,7 @@ record NodeOptions(
     Optional<String> zone,
     Storage storage,
     Map<String, String> retention,
+    Map<String, String> flush,
     Map<String, String> clientLimits,
     Map<String, String> config,
     Replication replication) {
@@ -104,6 +105,7 @@ record NodeOptions(
     options.putAll(replication.options());
     options.putAll(clientLimits);
     options.putAll(retention);
+    options.putAll(flush);
     options.putAll(config);
     if (security.isPresent()) {
       SecurityOptions.mergeConfigProviders(options, config);

@@ -217,6 +217,7 @@ record PoolResolver(
         pool.optionalValue(PoolSpec.ZONE),
         storage,
         retention,
+        flushDefaults(numbered, config),
         clientLimits(numbered, resources, config),
         config,
         replication);
@@ -237,6 +238,18 @@ record PoolResolver(
         replication,
         resources,
         jvmOptions(numbered));
+  }
+
+  /**
+   * Makes a new cluster sync before it acknowledges, unless the user has chosen a timed flush. A
+   * cluster that reuses the disks of a running cluster is not new.
+   */
+  private Map<String, String> flushDefaults(PoolWithNodeIds pool, Map<String, String> config) {
+    boolean syncs = pool.roles().contains(Role.BROKER)
+        && versions.has(Feature.SYNC_BEFORE_ACKNOWLEDGING)
+        && file.spec().existingLogDir().isEmpty()
+        && !config.containsKey("log.flush.scheduler.interval.ms");
+    return syncs ? Map.of("log.flush.interval.messages", "1") : Map.of();
   }
 
   private Map<String, String> clientLimits(

@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -56,6 +57,9 @@ record ClusterChanges(IndexedBundle before, IndexedBundle after, Set<String> acc
     for (K8sObject object : bundle.objects().values()) {
       for (PropertiesText.Entry entry :
           PropertiesText.parse(object.node().textAt("data", FORMAT_POLICY_KEY)).entries()) {
+        if (entry.key().startsWith(NewDiskProtection.BROKER_KEY_PREFIX)) {
+          continue; // The plan lists added and removed brokers with their pools.
+        }
         settings.merge(
             entry.key(),
             entry.value(),

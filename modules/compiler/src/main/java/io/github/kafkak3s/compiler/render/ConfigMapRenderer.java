@@ -28,7 +28,7 @@ final class ConfigMapRenderer {
     }
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
-    data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster));
+    data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster, pool));
     return createConfigMap(cluster, pool.configMapName(), data);
   }
 

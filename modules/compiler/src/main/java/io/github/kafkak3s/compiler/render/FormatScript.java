@@ -1,20 +1,25 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
+import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * Renders the init container's {@code format.sh} and its inputs: the format policy and the program
  * that decides whether a controller may format an empty disk. If the policy is unreadable,
- * controllers do not format their disks. The script needs only POSIX sh, {@code cp}, {@code grep}
- * and {@code tee}, which both the Apache and the Confluent image provide.
+ * controllers do not format their disks. The script needs only POSIX sh, {@code grep} and the core
+ * utilities, which both the Apache and the Confluent image provide.
  *
  * <p>Changing these files does not restart pods: a pod with formatted disks does not need them, and
  * a pod that is waiting to format its disks rereads them.
@@ -44,7 +49,7 @@ public final class FormatScript {
   private static final String EARLY_EXIT_SECTION = """
       copy=$*
       # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
-      if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ]@formatted@; then
+      if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ]@complete@@formatted@; then
         exit 0
       fi
       """;
@@ -58,6 +63,36 @@ public final class FormatScript {
         cp -fLR @config@/* "$copy/"
       fi
       """;
+
+  /** Like {@link #COPY_CONFIG_SECTION}, but the disks and the copy survive a power cut. */
+  private static final String SYNCED_COPY_SECTION = """
+      # Kafka does not sync all files of a new disk, and cannot start if a power cut has emptied one.
+      if [ ! -f "$metadata/__cluster_metadata-0/quorum-state" ]; then
+        sync "$metadata"/* "$metadata" "$volume"
+      fi
+      if [ -n "$copy" ]; then
+        : >"$copy/.incomplete"
+        sync "$copy"
+        cp -fLR @config@/* "$copy/"
+        sync "$copy"/*
+        rm "$copy/.incomplete"
+        sync "$copy"
+      fi
+      """;
+
+  /**
+   * The section that marks a broker before any of its disks is formatted. The agent in
+   * {@code node.jar} then holds the broker back until it cannot erase other replicas.
+   */
+  private static final String NEW_DISK_SECTION =
+      """
+      # After an outage, Kafka could elect this broker although its disk is empty. The marker prevents that.
+      if @unformatted@; then
+        mkdir -p "$metadata"
+        : >"$metadata/@marker@"
+        sync "$metadata"
+      fi
+      """.replace("@marker@", NewDiskProtection.MARKER_FILE);
 
   /** The shell expression that reads the node id from the properties file. */
   private static final String NODE_ID_EXPRESSION =
@@ -76,10 +111,13 @@ public final class FormatScript {
 
   /** Returns the script for the nodes of a pool. */
   static String renderScript(Cluster cluster, Pool pool) {
+    boolean isSynced = cluster.has(Feature.SYNCED_FORMAT);
+    String complete = isSynced ? " && [ ! -f \"$copy/.incomplete\" ]" : "";
     String template = selectTemplate(cluster, pool)
-        .replace("@restarted@", EARLY_EXIT_SECTION)
+        .replace("@restarted@", EARLY_EXIT_SECTION.replace("@complete@", complete))
         .replace("@exec@", "");
-    return fillPlaceholders(template + COPY_CONFIG_SECTION, cluster, pool);
+    return fillPlaceholders(
+        template + (isSynced ? SYNCED_COPY_SECTION : COPY_CONFIG_SECTION), cluster, pool);
   }
 
   /** Replaces the placeholders for paths, tools and arguments in a script template. */
@@ -90,6 +128,8 @@ public final class FormatScript {
     String version =
         cluster.metadataVersion().map(" --release-version="::concat).orElse("");
     return template
+        .replace("@new-disk@", guardsNewDisks(cluster, pool) ? NEW_DISK_SECTION : "")
+        .replace("@unformatted@", anyDiskUnformattedCondition(storage))
         .replace("@formatted@", allDisksFormattedCondition(storage))
         .replace("@config@", MountPaths.CONFIG)
         .replace("@policy@", POLICY_KEY)
@@ -111,6 +151,16 @@ public final class FormatScript {
         .collect(Collectors.joining());
   }
 
+  private static String anyDiskUnformattedCondition(Storage storage) {
+    return storage.logDirectories(NODE_ID_EXPRESSION).stream()
+        .map(directory -> "[ ! -f \"" + directory + "/meta.properties\" ]")
+        .collect(Collectors.joining(" ||\n  "));
+  }
+
+  private static boolean guardsNewDisks(Cluster cluster, Pool pool) {
+    return cluster.has(Feature.NEW_DISK_GUARD) && pool.has(Role.BROKER);
+  }
+
   public static String selectTemplate(Cluster cluster, Pool pool) {
     if (cluster.detectsBootstrapAutomatically()) {
       return TEMPLATE.replace(
@@ -128,14 +178,24 @@ public final class FormatScript {
 
   /**
    * Returns the text of the format policy file. It specifies whether the cluster may still
-   * bootstrap, and which pods may format an empty disk even if bootstrapping is disabled.
+   * bootstrap, and which pods may format an empty disk even if bootstrapping is disabled. It also
+   * lists the brokers, which a broker with a new disk queries before it starts.
    */
-  static String renderPolicy(Cluster cluster) {
+  static String renderPolicy(Cluster cluster, Pool pool) {
     KafkaSpec spec = cluster.spec();
     StringBuilder policy = new StringBuilder("bootstrap=" + spec.value(KafkaSpec.BOOTSTRAP) + "\n");
     if (!cluster.detectsBootstrapAutomatically()) {
       for (String pod : new TreeSet<>(Located.withoutLocations(spec.value(KafkaSpec.REFORMAT)))) {
         policy.append("reformat=").append(pod).append('\n');
+      }
+    }
+    if (guardsNewDisks(cluster, pool)) {
+      int port = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).port();
+      for (ClusterNode broker : cluster.brokers().stream()
+          .sorted(Comparator.comparingInt(ClusterNode::id))
+          .toList()) {
+        policy.append(NewDiskProtection.BROKER_KEY_PREFIX + broker.id() + "=" + broker.host() + ":"
+            + port + "\n");
       }
     }
     return policy.toString();

@@ -19,9 +19,9 @@ public final class GuaranteesSpec extends SpecSection<GuaranteesSpec> {
       ToleratedFailures.SECTION_TYPE,
       "none",
       "How many failures the cluster must tolerate while keeping every partition readable.");
-  public static final Field<GuaranteesSpec, ToleratedFailures> DURABILITY = SECTION_TYPE.optional(
+  public static final Field<GuaranteesSpec, Durability> DURABILITY = SECTION_TYPE.optional(
       "durability",
-      ToleratedFailures.SECTION_TYPE,
+      Durability.SECTION_TYPE,
       "none",
       "How many failures the cluster must tolerate without losing acknowledged records, even if"
           + " the failed nodes' disks are lost.");
@@ -41,19 +41,46 @@ public final class GuaranteesSpec extends SpecSection<GuaranteesSpec> {
     static final SectionType<ToleratedFailures> SECTION_TYPE =
         new SectionType<>("failure counts", ToleratedFailures::new);
 
-    public static final Field<ToleratedFailures, Integer> NODES = SECTION_TYPE.optional(
-        "nodeFailures",
-        ValueTypes.integer(0, 100),
-        "none",
-        "The number of Kubernetes nodes that may fail at once, with all their pods.");
-    public static final Field<ToleratedFailures, Integer> ZONES = SECTION_TYPE.optional(
-        "zoneFailures",
-        ValueTypes.integer(0, 100),
-        "none",
-        "The number of zones that may fail at once, with all their Kubernetes nodes.");
+    public static final Field<ToleratedFailures, Integer> NODES = nodeFailures(SECTION_TYPE);
+    public static final Field<ToleratedFailures, Integer> ZONES = zoneFailures(SECTION_TYPE);
 
     private ToleratedFailures(ParsedEntries values) {
       super(values);
     }
+  }
+
+  /** The failures that must lose no acknowledged record. */
+  public static final class Durability extends SpecSection<Durability> {
+    static final SectionType<Durability> SECTION_TYPE =
+        new SectionType<>("failures that lose no records", Durability::new);
+
+    public static final Field<Durability, Integer> NODES = nodeFailures(SECTION_TYPE);
+    public static final Field<Durability, Integer> ZONES = zoneFailures(SECTION_TYPE);
+    public static final Field<Durability, Boolean> POWER_CUT = SECTION_TYPE.optional(
+        "powerCut",
+        ValueTypes.bool(),
+        false,
+        "false",
+        "Whether a power cut of all Kubernetes nodes must lose no acknowledged record.");
+
+    private Durability(ParsedEntries values) {
+      super(values);
+    }
+  }
+
+  private static <S extends SpecSection<S>> Field<S, Integer> nodeFailures(SectionType<S> section) {
+    return section.optional(
+        "nodeFailures",
+        ValueTypes.integer(0, 100),
+        "none",
+        "The number of Kubernetes nodes that may fail at once, with all their pods.");
+  }
+
+  private static <S extends SpecSection<S>> Field<S, Integer> zoneFailures(SectionType<S> section) {
+    return section.optional(
+        "zoneFailures",
+        ValueTypes.integer(0, 100),
+        "none",
+        "The number of zones that may fail at once, with all their Kubernetes nodes.");
   }
 }

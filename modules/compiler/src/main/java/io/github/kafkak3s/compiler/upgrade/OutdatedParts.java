@@ -35,13 +35,25 @@ public record OutdatedParts(Cluster cluster) {
     return bugsOf(UPGRADED_WITHOUT_RESTART.keySet());
   }
 
-  /** Returns the bugs and limitations of some parts that can affect this cluster. */
-  List<String> bugsOf(Set<Part> parts) {
-    return Stream.of(Feature.values())
-        .filter(feature -> parts.contains(feature.part()) && !cluster.has(feature))
-        .filter(feature -> uses(feature.part()) && needs(feature))
+  /** Returns the known bugs of the Kafka pods that can lose records. Only a restart fixes them. */
+  public List<String> podBugsThatLoseRecords() {
+    return missingFeatures(Set.of(Part.PODS))
+        .filter(feature -> feature.concern() == Feature.Concern.RECORDS)
         .flatMap(feature -> feature.fixedBug().stream())
         .toList();
+  }
+
+  /** Returns the bugs and limitations of some parts that can affect this cluster. */
+  List<String> bugsOf(Set<Part> parts) {
+    return missingFeatures(parts)
+        .flatMap(feature -> feature.fixedBug().stream())
+        .toList();
+  }
+
+  private Stream<Feature> missingFeatures(Set<Part> parts) {
+    return Stream.of(Feature.values())
+        .filter(feature -> parts.contains(feature.part()) && !cluster.has(feature))
+        .filter(feature -> uses(feature.part()) && needs(feature));
   }
 
   private boolean uses(Part part) {
@@ -71,6 +83,7 @@ public record OutdatedParts(Cluster cluster) {
             && nodes > 1
             && !cluster.hasRestarter()
             && !cluster.isScaledUp();
+      case NEW_DISK_GUARD -> cluster.brokers().size() > 1;
       case CERTIFICATE_RELOAD -> cluster.security().isPresent();
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
       default -> true;

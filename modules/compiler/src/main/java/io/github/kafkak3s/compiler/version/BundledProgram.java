@@ -22,21 +22,21 @@ public enum BundledProgram {
   NODE(
       "node",
       Part.NODE_JAR,
-      ProgramVersion.DECLARED_RESTRICTIONS,
+      ProgramVersion.SYNCED_WRITES,
       "runs in Kafka's pods. It decides whether a controller may format an empty disk, reports",
       "readiness as a Java agent, and replaces Kafka's SSL engine factory to reload certificates."),
 
   PROVISION(
       "provision",
       Part.PROVISIONER,
-      ProgramVersion.DECLARED_RESTRICTIONS,
+      ProgramVersion.SYNCED_WRITES,
       "is the provisioner. It applies the topics, users and ACLs of kafka.yaml to the cluster",
       "through Kafka's Admin API."),
 
   BACKUP(
       "backup",
       Part.BACKUP,
-      ProgramVersion.DECLARED_RESTRICTIONS,
+      ProgramVersion.SYNCED_WRITES,
       "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
       "restic, and rebuilds deleted topics from them."),
 

@@ -87,6 +87,15 @@ public enum Feature {
       .fixes("A broker that is out of memory or frozen is not restarted.")),
   USAGE_METRICS(pods(Level.OVERLOAD_PROTECTION)
       .effect("Kafka pods report their heap and disk usage to the status goal and to Prometheus.")),
+  NEW_DISK_GUARD(pods(Level.DISK_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect("A broker with an empty disk waits until other brokers lead its partitions.")
+      .fixes("After a power cut, one broker with an empty disk can erase all other replicas.")),
+  SYNCED_FORMAT(pods(Level.DISK_FAILURES)
+      .effect(
+          "A power cut no longer damages the files of a new pod. It loses the last 30 seconds of records unless spec.config has log.flush.interval.messages: 1 (docs/power-cut.md).")
+      .fixes("A pod may not start after a power cut in its first 30 seconds.")),
+  SYNC_BEFORE_ACKNOWLEDGING(newClusters(Level.DISK_FAILURES)),
 
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
@@ -134,6 +143,9 @@ public enum Feature {
   RESTORED_RECORDS_KEPT(backup(ProgramVersion.MEMORY)
       .effect("protects restored records when their cleanup.policy has changed")
       .fixes("Restored records can expire right after a restore.")),
+  SYNCED_RESTORE(backup(ProgramVersion.SYNCED_WRITES)
+      .effect("syncs a restore to disk before it reports success")
+      .fixes("A power cut right after a restore can lose restored records.")),
 
   STUCK_JOB_DELETION(
       restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),

@@ -11,7 +11,8 @@ public enum Level implements Version {
   CERTIFICATE_RELOAD,
   PROGRAM_CONFIG_MAPS,
   LIVE_READINESS,
-  OVERLOAD_PROTECTION;
+  OVERLOAD_PROTECTION,
+  DISK_FAILURES;
 
   public static Level ofNumber(int number) {
     return values()[number - 1];

@@ -29,7 +29,10 @@ public enum ProgramVersion implements Version {
   /**
    * The provisioner lifts only the restrictions that Git declared, and the agent watches the heap.
    */
-  DECLARED_RESTRICTIONS;
+  DECLARED_RESTRICTIONS,
+
+  /** The agent guards new disks and elects leaders, and a restore syncs what it writes. */
+  SYNCED_WRITES;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];

@@ -93,11 +93,16 @@ class PodTemplateTest {
   @Test
   void listsReformatPodsOnlyBeforeKafka41() {
     String reformat = "bootstrap: false, reformat: [kafka-2, kafka-0]";
+    String brokers = """
+        broker.0=kafka-0.kafka.kafka.svc.cluster.local:9091
+        broker.1=kafka-1.kafka.kafka.svc.cluster.local:9091
+        broker.2=kafka-2.kafka.kafka.svc.cluster.local:9091
+        """;
     assertEquals(
-        "bootstrap=false\nreformat=kafka-0\nreformat=kafka-2\n",
+        "bootstrap=false\nreformat=kafka-0\nreformat=kafka-2\n" + brokers,
         renderConfigMapData("{spec: {version: 4.0.2, " + reformat + "}}").get("format.policy"));
     assertEquals(
-        "bootstrap=false\n",
+        "bootstrap=false\n" + brokers,
         renderConfigMapData("{spec: {" + reformat + "}}").get("format.policy"));
   }
 

@@ -180,7 +180,7 @@ final class FailureModelReader {
    * Returns the topics that the bundle creates. If the bundle has several Kafka clusters, the list
    * is empty, because it is unknown which cluster each topic belongs to.
    */
-  private List<DeclaredTopic> createdTopics() {
+  List<DeclaredTopic> createdTopics() {
     List<DeclaredTopic> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
       made.addAll(bundle.provisionedTopics());

@@ -33,6 +33,7 @@ import java.util.function.Function;
  * @param isForAllTopics whether existing topics get the same replication factor as new topics
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
+ * @param powerCut the result of a power cut of all nodes, or empty if it is unknown
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
  *     (KK5001)}; empty if no error blocks the cluster
  * @param unprovableReason the reason why no proof is possible; empty if there is a proof
@@ -48,6 +49,7 @@ public record Proof(
     boolean isForAllTopics,
     boolean waitsForReplicas,
     String jwksUrl,
+    Optional<PowerCut> powerCut,
     Optional<String> blockers,
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
@@ -117,6 +119,7 @@ public record Proof(
         bundle.provisionerAddsMissingReplicas(cluster),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         findJwksUrl(cluster),
+        gap.isPresent() ? Optional.empty() : PowerCut.of(cluster, reader.createdTopics()),
         blockers,
         model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
@@ -172,6 +175,7 @@ public record Proof(
         && !smallestFailures.getOrDefault(Capability.WRITES, Map.of()).isEmpty()) {
       sentences.add(NEW_TOPICS_ONLY_CAVEAT);
     }
+    powerCut.ifPresent(each -> sentences.addAll(each.describe()));
     if (!jwksUrl.isEmpty()) {
       sentences.add("no broker starts while the OAuth token provider is unreachable: " + jwksUrl);
     }

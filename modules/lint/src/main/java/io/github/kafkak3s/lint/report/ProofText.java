@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
+import io.github.kafkak3s.lint.proof.PowerCut;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class ProofText {
   /** Returns the lines of a proof. The first line is a self-contained summary. */
   public static List<String> lines(Proof proof) {
     ProofText text = new ProofText(proof);
-    text.lines.add(Texts.escapeInvisible(text.headline()));
+    text.lines.add(Texts.escapeInvisible(text.headline() + text.ignoredFlushInterval()));
     if (proof.unprovableReason().isEmpty() && proof.blockers().isEmpty()) {
       if (text.toleratedFailures(FailureType.POD).orElse(0) > 0) {
         text.addColocatedPods();
@@ -94,6 +95,18 @@ public final class ProofText {
     return cluster + " survives the loss of "
         + describeFailureCount(nodes.getAsInt(), FailureType.NODE)
         + (zones > 0 ? ", and of " + describeFailureCount(zones, FailureType.ZONE) : "");
+  }
+
+  /**
+   * Returns a sentence for the headline, or an empty string. It is not a finding, because it must
+   * not fail a build with {@code failOn: info}.
+   */
+  private String ignoredFlushInterval() {
+    return proof
+        .powerCut()
+        .flatMap(PowerCut::describeIgnoredInterval)
+        .map(sentence -> ". " + sentence)
+        .orElse("");
   }
 
   /** Formats the number of pods by role. */

@@ -49,7 +49,18 @@ class ProofTextTest {
       breaks.put(promise, smallest);
     }
     return new Proof(
-        "f.yaml", "kafka/k", 3, 3, 0, false, false, "", Optional.empty(), Optional.empty(), breaks);
+        "f.yaml",
+        "kafka/k",
+        3,
+        3,
+        0,
+        false,
+        false,
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        breaks);
   }
 
   @Test
@@ -83,6 +94,7 @@ class ProofTextTest {
         false,
         false,
         "",
+        Optional.empty(),
         Optional.of("does not start (KK5001, KK5008)"),
         Optional.empty(),
         Map.of());
@@ -111,6 +123,7 @@ class ProofTextTest {
             false,
             false,
             "",
+            Optional.empty(),
             Optional.empty(),
             Optional.of("why"),
             Map.of()))

@@ -157,6 +157,7 @@ final class SampleReports {
             "",
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             breaks),
         new Proof(
             "f.yaml",
@@ -167,6 +168,7 @@ final class SampleReports {
             false,
             false,
             "",
+            Optional.empty(),
             Optional.empty(),
             Optional.of("no broker is known"),
             new EnumMap<>(Capability.class)));

@@ -147,6 +147,7 @@ record ClusterBuilder(
       StaticQuorumConversion.apply(servers);
     }
     network.rewriteAddresses(servers);
+    disableSyncing(servers);
     if (settings.isForDevelopment()) {
       shrinkInternalTopics(servers);
       applyDevelopmentDefaults(servers);
@@ -210,6 +211,16 @@ record ClusterBuilder(
               Integer.toString(brokers.size()),
               "one partition per broker behaves the same and starts faster");
         }
+      }
+    }
+  }
+
+  private static void disableSyncing(List<ServerPropertiesBuilder> servers) throws LocalException {
+    String option = "log.flush.interval.messages";
+    for (ServerPropertiesBuilder server : servers) {
+      if (server.bundleValue(option).isPresent()) {
+        server.override(
+            option, Long.toString(Long.MAX_VALUE), "test records need not survive a power cut");
       }
     }
   }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.brokers.rehearse;
 import io.github.kafkak3s.lint.report.NumberFormat;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,12 @@ record Guarantees(List<AvailabilityGuarantee> declaredGuarantees) {
    */
   static final String NO_TRUNCATION_BY_EMPTY_DISKS =
       "empty disks do not erase the data of other nodes";
+
+  /** Leaves out the power cut, because a killed local broker keeps its unsynced writes. */
+  static Guarantees testableAmong(List<AvailabilityGuarantee> declared) {
+    return new Guarantees(
+        declared.stream().filter(each -> each.domain() != FailureDomain.POWER).toList());
+  }
 
   /**
    * Returns the description of the first declared guarantee that covers the simultaneous failure of

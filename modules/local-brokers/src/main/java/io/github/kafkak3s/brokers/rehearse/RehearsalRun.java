@@ -89,7 +89,7 @@ public final class RehearsalRun {
       RehearsalRun run = new RehearsalRun(
           context,
           new AvailabilityPredictor(proof, cluster),
-          new Guarantees(bundle.context().guarantees()),
+          Guarantees.testableAmong(bundle.context().guarantees()),
           settings,
           () -> Provisioner.start(bundle, local));
       run.run();

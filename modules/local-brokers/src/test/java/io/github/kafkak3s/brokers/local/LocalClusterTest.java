@@ -39,6 +39,7 @@ class LocalClusterTest {
           List.of(
               "host names",
               "listeners",
+              "log.flush.interval.messages",
               "offsets.topic.num.partitions",
               "transaction.state.log.num.partitions",
               "log.dirs",

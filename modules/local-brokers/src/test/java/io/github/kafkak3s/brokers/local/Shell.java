@@ -26,7 +26,7 @@ record Shell(List<String> command, String path) {
   static Shell busybox() throws IOException {
     Path applets = Files.createDirectories(CaseFiles.forkDirectory("busybox"));
     for (String applet :
-        List.of("sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout")) {
+        List.of("sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout", "mkdir", "rm", "sync")) {
       Path link = applets.resolve(applet);
       if (!Files.exists(link)) {
         Files.createSymbolicLink(link, Executables.find("busybox").orElseThrow());

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 record FormatReader(
     ResolvedPod node, ManifestSet set, OptionCatalogue catalogue, boolean isZooKeeper) {
   /** The key in the generated ConfigMap that lists which empty disks may be formatted. */
-  private static final String FORMAT_POLICY_KEY = "format.policy";
+  static final String FORMAT_POLICY_KEY = "format.policy";
 
   /**
    * The main class that generated pods run to query the other controllers before they format a

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Suspends and resumes the retention of restored topics.
@@ -35,9 +36,11 @@ import org.apache.kafka.common.config.ConfigResource;
  * <p>A topic is created without retention limits, so that Kafka deletes nothing while it is
  * restored. It also gets the {@code delete} policy, because Kafka cannot set the start offset of a
  * compacted topic. The ledger has the topic's own values, so that the provisioner can go back to
- * them when {@code restore} is removed.
+ * them when {@code restore} is removed. Until its replicas are complete, the topic also syncs every
+ * append, so that a power cut after the restore loses none of them.
  */
 public final class Retention {
+  private static final String FLUSH_MESSAGES = TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG;
   private static final List<String> EXPIRY = List.of(Limit.TIME.property(), Limit.SIZE.property());
 
   private final Admin admin;
@@ -55,6 +58,7 @@ public final class Retention {
   public static Map<String, String> suspendedConfig(TopicToRestore topic) {
     Map<String, String> config = new TreeMap<>(topic.config());
     config.putAll(Limit.KEEP_EVERYTHING);
+    config.put(FLUSH_MESSAGES, "1");
     return config;
   }
 
@@ -116,7 +120,9 @@ public final class Retention {
         EXPIRY.forEach(name -> config.put(name, Limit.KEEP_EVERYTHING.get(name)));
       }
       List<AlterConfigOp> operations = new ArrayList<>();
-      for (String name : Limit.PROPERTIES) {
+      List<String> overridden = new ArrayList<>(Limit.PROPERTIES);
+      overridden.add(FLUSH_MESSAGES);
+      for (String name : overridden) {
         String value = config.get(name);
         operations.add(new AlterConfigOp(
             new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET));

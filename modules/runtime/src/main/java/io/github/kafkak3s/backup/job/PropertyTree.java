@@ -1,11 +1,11 @@
 package io.github.kafkak3s.backup.job;
 
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Properties;
@@ -42,8 +42,7 @@ public final class PropertyTree {
 
   /** Replaces a file atomically. */
   public void write(Path file) throws IOException {
-    Path next = Files.writeString(Path.of(file + ".next"), toPropertiesText());
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    SyncedFiles.write(file, toPropertiesText());
   }
 
   /** Returns a view of the keys below a path segment. Changes write through. */

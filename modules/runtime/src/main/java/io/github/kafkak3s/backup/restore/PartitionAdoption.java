@@ -5,6 +5,7 @@ import io.github.kafkak3s.backup.job.BackupException;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,10 +106,11 @@ final class PartitionAdoption {
       Map<Integer, List<Integer>> assignment = new HashMap<>();
       for (TopicPartition partition : partitions) {
         Path rebuilt = Download.rebuiltDirectory(batch, partition);
-        Files.createFile(rebuilt.resolve(MARKER_FILE));
+        SyncedFiles.write(rebuilt.resolve(MARKER_FILE), "");
         // The move fails if the target exists, so it never replaces a partition directory that
         // Kafka owns.
-        Files.move(rebuilt, batch.diskOf(partition).logDirectory().resolve(partition.toString()));
+        SyncedFiles.move(
+            rebuilt, batch.diskOf(partition).logDirectory().resolve(partition.toString()));
         assignment.put(partition.partition(), List.of(broker));
       }
       int existing = partitions.get(0).partition();
@@ -210,7 +212,7 @@ final class PartitionAdoption {
   void removeMarker(TopicPartition partition) throws IOException {
     Optional<Path> directory = markedDirectory(partition);
     if (directory.isPresent()) {
-      Files.delete(directory.get().resolve(MARKER_FILE));
+      SyncedFiles.deleteIfExists(directory.get().resolve(MARKER_FILE));
     }
   }
 

@@ -63,6 +63,7 @@ final class TopicLoader {
   private final Retention retention;
   private final PartitionAdoption adoption;
   private final Groups groups;
+  private final SyncedWrites syncedWrites;
 
   /** The unfinished topics, each with the number of its partitions that exist. */
   private final Map<TopicToRestore, Integer> pending = new LinkedHashMap<>();
@@ -89,6 +90,7 @@ final class TopicLoader {
     this.retention = new Retention(admin, settings, ledger);
     this.adoption = new PartitionAdoption(admin, disks);
     this.groups = new Groups(admin);
+    this.syncedWrites = new SyncedWrites(admin, ledger);
   }
 
   /**
@@ -99,6 +101,7 @@ final class TopicLoader {
    */
   Map<TopicToRestore, BackupException> load(Map<TopicToRestore, Integer> topics)
       throws IOException, ExecutionException, InterruptedException {
+    syncedWrites.syncLedger();
     pending.putAll(topics);
     adoption.findRejected(newTopics(pending.keySet())).forEach(this::fail);
     Map<TopicToRestore, List<TopicPartition>> created = new LinkedHashMap<>();
@@ -319,6 +322,9 @@ final class TopicLoader {
     if (!starts.isEmpty()) {
       Requests.retry(() -> admin.deleteRecords(starts).all().get());
     }
+    if (!offsets.isEmpty()) {
+      syncedWrites.startSyncingOffsets();
+    }
     while (!offsets.isEmpty()) {
       // A group rejects the commit if a consumer has joined it since the last check.
       offsets.keySet().retainAll(Requests.retry(() -> groups.commit(offsets)));
@@ -326,6 +332,7 @@ final class TopicLoader {
         waitForConsumers(partitions.keySet(), offsets.keySet());
       }
     }
+    syncedWrites.stopSyncingOffsets();
     for (TopicPartition partition : flatten(partitions)) {
       adoption.removeMarker(partition);
     }

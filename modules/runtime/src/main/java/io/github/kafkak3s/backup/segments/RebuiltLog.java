@@ -3,6 +3,7 @@ package io.github.kafkak3s.backup.segments;
 import io.github.kafkak3s.backup.job.BackupException;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.FailureKind;
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +112,7 @@ public final class RebuiltLog {
     new SegmentWriter(target, endOffset).close();
     // Write a leader epoch checkpoint file (format version 0) with a single entry: epoch 0 starts
     // at the base offset of the first segment.
-    Files.writeString(target.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + first + "\n");
+    SyncedFiles.write(target.resolve("leader-epoch-checkpoint"), "0\n1\n0 " + first + "\n");
   }
 
   private void rewrite(Path segment, Path target) throws IOException {

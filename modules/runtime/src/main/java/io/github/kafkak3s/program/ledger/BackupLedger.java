@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -71,6 +72,13 @@ public final class BackupLedger {
   /** Creates a client that keeps no connection open, and has no entries until {@link #refresh}. */
   public BackupLedger(Map<?, ?> clientConfig) {
     clientConfig.forEach((name, value) -> this.clientConfig.put(name.toString(), value));
+  }
+
+  /** Returns a copy of the config with which this client connects to Kafka. */
+  public Properties clientConfig() {
+    Properties copy = new Properties();
+    copy.putAll(clientConfig);
+    return copy;
   }
 
   /** Returns the key that holds the expiry time of a topic's newest backup. */

@@ -27,6 +27,8 @@ public enum Fact {
   ORIGINAL_MIN_ISR("minisr"),
   /** A restore has created the topic, so its earlier requests to keep fewer records are void. */
   RESTORED_TOPIC("restored"),
+  /** A broker is still copying its partitions to a new disk. The subject is its node id. */
+  NEW_DISK("disk"),
   /** A marker whose absence shows that the memory is new or was lost. */
   KNOWN("known");
 

@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision.topics;
 
 import io.github.kafkak3s.program.admin.BrokerChannel;
 import io.github.kafkak3s.program.admin.Log;
+import io.github.kafkak3s.program.admin.TopicConfigQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,7 +99,7 @@ public final class BrokerViews implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      return Optional.of(OverrideQuery.fetch(channels.get(broker), topics));
+      return Optional.of(TopicConfigQuery.fetchOverrides(channels.get(broker), topics));
     } catch (IOException e) {
       failures.put(broker.id(), Log.messageWithCauses(e));
       disconnect(broker);

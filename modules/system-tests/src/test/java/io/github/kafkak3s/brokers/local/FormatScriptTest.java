@@ -85,7 +85,10 @@ class FormatScriptTest {
           data.textAt(pod + ".properties").replace("/var/lib/kafka", disks.toString()));
       this.policy =
           Files.writeString(location.resolve("format.policy"), data.textAt("format.policy"));
-      Path storage = writeExecutable(location.resolve("kafka-storage"), tool);
+      Path checkpoint = metaPropertiesFile("data").resolveSibling("bootstrap.checkpoint");
+      String writeCheckpoint =
+          "mkdir -p '%s'; : >'%s'\n".formatted(checkpoint.getParent(), checkpoint);
+      Path storage = writeExecutable(location.resolve("kafka-storage"), writeCheckpoint + tool);
       Path run = writeExecutable(location.resolve("kafka-run-class"), program);
       this.script = Files.writeString(
           location.resolve("format.sh"),
@@ -208,6 +211,36 @@ class FormatScriptTest {
     Files.delete(init.metaPropertiesFile("data"));
     assertEquals("0 ", init.run(copy.toString()));
     assertEquals(first + "newer=true\n", Files.readString(kept), "with an empty disk");
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void copiesConfigAgainIfPowerFailedDuringCopy(Shell shell) throws Exception {
+    InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "true");
+    Path copy = Files.createDirectories(directory.resolve("copy"));
+    assertEquals("0 ", init.run(copy.toString()));
+    Files.writeString(init.metaPropertiesFile("data"), "formatted");
+    Files.writeString(copy.resolve("format.policy"), "");
+    Path marker = Files.createFile(copy.resolve(".incomplete"));
+
+    assertEquals("0 ", init.run(copy.toString()));
+
+    assertEquals(Files.readString(init.policy), Files.readString(copy.resolve("format.policy")));
+    assertFalse(Files.exists(marker));
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void marksBrokerOnlyWhenItFormatsDisk(Shell shell) throws Exception {
+    InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "true");
+    Path marker = init.metaPropertiesFile("data").resolveSibling("new-disk");
+
+    assertEquals("0 ", init.run());
+    assertTrue(Files.deleteIfExists(marker));
+
+    Files.writeString(init.metaPropertiesFile("data"), "formatted");
+    assertEquals("0 ", init.run());
+    assertFalse(Files.exists(marker));
   }
 
   @ParameterizedTest

@@ -30,6 +30,14 @@ record UpgradeNotices(Project project) {
   }
 
   private Optional<Notice> noticeFor(OutdatedParts outdated) {
+    if (!outdated.podBugsThatLoseRecords().isEmpty()) {
+      List<String> sentences = new ArrayList<>(List.of("this plugin has newer pod defaults."));
+      sentences.addAll(outdated.podBugsThatLoseRecords());
+      sentences.addAll(outdated.knownBugs());
+      sentences.add("To upgrade with one rolling update, run: " + project.commandLine("upgrade")
+          + " -Dkafka-k3s.restartKafka");
+      return Optional.of(new Notice(Severity.WARNING, String.join(" ", sentences)));
+    }
     if (!outdated.withoutRestart().isEmpty()) {
       List<String> sentences = new ArrayList<>();
       sentences.add(

@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec;
+import io.github.kafkak3s.compiler.spec.GuaranteesSpec.Durability;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec.ToleratedFailures;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -99,11 +100,27 @@ public final class LintContexts {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
       addGuarantee(Capability.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
       addGuarantee(Capability.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
-      addGuarantee(
-          Capability.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
+      said.optionalValue(GuaranteesSpec.DURABILITY)
+          .ifPresent(durability -> addDurability(durability, guarantees));
       addGuarantee(Capability.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
     }
     return guarantees;
+  }
+
+  private static void addDurability(Durability durability, List<AvailabilityGuarantee> guarantees) {
+    durability
+        .find(Durability.NODES)
+        .ifPresent(count -> guarantees.add(new AvailabilityGuarantee(
+            Capability.DURABILITY, FailureDomain.NODE, count.value(), count.location())));
+    durability
+        .find(Durability.ZONES)
+        .ifPresent(count -> guarantees.add(new AvailabilityGuarantee(
+            Capability.DURABILITY, FailureDomain.ZONE, count.value(), count.location())));
+    durability
+        .find(Durability.POWER_CUT)
+        .filter(flag -> flag.value())
+        .ifPresent(flag -> guarantees.add(new AvailabilityGuarantee(
+            Capability.DURABILITY, FailureDomain.POWER, 1, flag.location())));
   }
 
   private static void addGuarantee(

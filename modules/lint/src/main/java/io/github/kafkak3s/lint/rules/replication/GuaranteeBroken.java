@@ -28,9 +28,37 @@ public final class GuaranteeBroken implements LintRule {
     }
     for (Proof proof : Proof.of(bundle)) {
       for (AvailabilityGuarantee guarantee : guarantees) {
-        checkGuarantee(guarantee, proof, reporter);
+        if (guarantee.domain() == FailureDomain.POWER) {
+          checkPowerCut(guarantee, proof, reporter);
+        } else {
+          checkGuarantee(guarantee, proof, reporter);
+        }
       }
     }
+  }
+
+  private static void checkPowerCut(
+      AvailabilityGuarantee guarantee, Proof proof, Reporter reporter) {
+    String field = "guarantees.durability.powerCut";
+    if (proof.powerCut().isEmpty()) {
+      String reason = proof
+          .unprovableReason()
+          .orElse("a flush setting is unknown, or a disk is not persistent");
+      reporter
+          .at(guarantee.location(), field + " cannot be verified, because " + reason)
+          .severity(WARNING)
+          .consequence("the guarantee may or may not hold")
+          .help("make this change in kafka.yaml itself, or remove the guarantee");
+      return;
+    }
+    proof
+        .powerCut()
+        .get()
+        .loss()
+        .ifPresent(loss -> reporter
+            .at(guarantee.location(), field + " is true, but " + loss.describe())
+            .consequence("Kafka acknowledges records before they are on disk")
+            .help("set " + loss.setting() + ": 1"));
   }
 
   private static void checkGuarantee(

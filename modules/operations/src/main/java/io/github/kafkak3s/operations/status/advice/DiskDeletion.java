@@ -10,6 +10,7 @@ import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
 import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,13 +68,43 @@ public record DiskDeletion(StatusContext context) {
           new Advice(context).restoreLostCluster());
     }
     List<Partition> only = partitionsOnlyOn(brokers);
-    return only.isEmpty()
-        ? ""
-        : Help.lines(
-            deletionOf(brokers) + " loses the records of "
-                + NameLists.nounWithNames("partition", Partition.names(only))
-                + ", because no other broker has an in-sync replica. " + KEEP_RECORDS_ADVICE,
-            backups.forLostRecords().orElse(""));
+    List<Integer> ids = nodeIdsOf(brokers);
+    List<Partition> lost =
+        only.stream().filter(each -> ids.containsAll(each.replicas())).toList();
+    List<Partition> surviving =
+        only.stream().filter(each -> !lost.contains(each)).toList();
+    List<String> lines = new ArrayList<>();
+    if (!lost.isEmpty()) {
+      lines.add(deletionOf(brokers) + " loses the records of "
+          + NameLists.nounWithNames("partition", Partition.names(lost))
+          + ", because no other broker has a replica. " + KEEP_RECORDS_ADVICE);
+      backups.forLostRecords().ifPresent(lines::add);
+    }
+    if (!surviving.isEmpty()) {
+      lines.add(deletionOf(brokers) + " can lose the newest records of "
+          + NameLists.nounWithNames("partition", Partition.names(surviving))
+          + ", because the replicas on other brokers are not in sync. " + KEEP_RECORDS_ADVICE);
+      if (!context.committed().protectsNewDisks()) {
+        lines.add(erasureWarning(context.committed()));
+      }
+    }
+    return Help.lines(lines);
+  }
+
+  /** Returns the warning for a cluster whose brokers start with an empty disk at once. */
+  public static String erasureWarning(CommittedManifests committed) {
+    String warning = "do not let a broker start with an empty disk now. Kafka can elect it, and"
+        + " the other brokers then erase their replicas";
+    return committed.isGenerated()
+        ? Help.sentences(
+            warning, "first follow docs/power-cut.md, \"Clusters with older defaults\"")
+        : warning;
+  }
+
+  private List<Integer> nodeIdsOf(List<String> pods) {
+    return pods.stream()
+        .flatMap(pod -> context.committed().nodeId(pod).stream())
+        .toList();
   }
 
   private static String deletionOf(List<String> pods) {
@@ -137,8 +168,7 @@ public record DiskDeletion(StatusContext context) {
    * Returns the partitions for which only brokers in the given pods are eligible to become leader.
    */
   private List<Partition> partitionsOnlyOn(List<String> pods) {
-    List<Integer> ids =
-        pods.stream().flatMap(pod -> context.committed().nodeId(pod).stream()).toList();
+    List<Integer> ids = nodeIdsOf(pods);
     return context
         .kafka()
         .partitions(

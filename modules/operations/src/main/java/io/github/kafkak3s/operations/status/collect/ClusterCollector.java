@@ -103,7 +103,7 @@ public final class ClusterCollector {
       CommittedManifests committed, ClusterQueries queries, LiveObjects live, Instant time) {
     Map<String, CompletableFuture<NodeUsage>> reports = new HashMap<>();
     for (PodState pod : committed.selectKafkaPods(live.pods())) {
-      if (committed.isGenerated() && pod.isServing()) {
+      if (committed.isGenerated() && (pod.isServing() || pod.runningContainer().isPresent())) {
         reports.put(
             pod.name(),
             Background.run(() -> NodeUsage.parse(queries.usageReport(pod.name()).text(), time)));

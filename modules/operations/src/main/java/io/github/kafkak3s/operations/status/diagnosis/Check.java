@@ -18,6 +18,7 @@ enum Check {
   CLIENT_CONNECTION(ExplainedBy.SAME_RULE),
   MISSING_VOTERS(ExplainedBy.NOTHING),
   LOST_DISKS(ExplainedBy.NOTHING),
+  NEW_DISKS(ExplainedBy.NOTHING),
   MISSING_PODS(ExplainedBy.NOTHING),
   /** Skips the pods for which an earlier check has found a problem that is as severe. */
   KAFKA_PODS(ExplainedBy.NOTHING),

@@ -9,6 +9,7 @@ import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.OfflinePartitions;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
@@ -149,6 +150,7 @@ public final class Diagnosis {
     results.put(Check.CLIENT_CONNECTION, kafkaProblems.diagnoseClientConnection());
     results.put(Check.MISSING_VOTERS, kafkaProblems.diagnoseMissingVoters());
     results.put(Check.LOST_DISKS, kafkaProblems.diagnoseLostDisks());
+    results.put(Check.NEW_DISKS, new OfflinePartitions(context).diagnoseWaitingBrokers());
     results.put(Check.REPEATED_WARNINGS, kafkaProblems.diagnoseRepeatedWarnings());
     // A pod with an info-level problem is still starting.
     results.put(

@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.file.Path;
@@ -202,6 +203,11 @@ public record CommittedManifests(ManifestModel bundle) {
     return isGenerated() && !brokers().isEmpty()
         ? ToolCommands.of(bundle, brokers().get(0)).buildCommandLine(name, verb, arguments)
         : (name + " " + verb).strip() + " " + arguments;
+  }
+
+  /** Returns whether a broker with an empty disk waits until it cannot erase other replicas. */
+  public boolean protectsNewDisks() {
+    return brokers().stream().allMatch(NewDiskProtection::isUsedBy);
   }
 
   /** Returns whether the manifests were generated from kafka.yaml. */

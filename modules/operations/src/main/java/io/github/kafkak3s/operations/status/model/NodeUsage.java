@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param connectionsByAddress the open connections of the addresses that have the most
  * @param producerIds the producer ids in memory, counted once for each partition
  * @param producerIdsByTopic the producer ids of the topics that have the most
+ * @param waitsWithNewDisk whether the broker is held back, because it has a new disk
  */
 public record NodeUsage(
     Optional<Space> heap,
@@ -24,9 +25,10 @@ public record NodeUsage(
     Map<String, Long> connectionsByListener,
     Map<String, Long> connectionsByAddress,
     Optional<Long> producerIds,
-    Map<String, Long> producerIdsByTopic) {
+    Map<String, Long> producerIdsByTopic,
+    boolean waitsWithNewDisk) {
   public static final NodeUsage UNKNOWN = new NodeUsage(
-      Optional.empty(), Optional.empty(), Map.of(), Map.of(), Optional.empty(), Map.of());
+      Optional.empty(), Optional.empty(), Map.of(), Map.of(), Optional.empty(), Map.of(), false);
 
   /** The age at which a report is ignored. It allows for clocks that differ. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -59,7 +61,8 @@ public record NodeUsage(
         withPrefix(values, "connections.listener."),
         withPrefix(values, "connections.address."),
         Optional.ofNullable(values.get("producerIds")),
-        withPrefix(values, "producerIds.topic."));
+        withPrefix(values, "producerIds.topic."),
+        values.containsKey("newDisk.waiting"));
   }
 
   private static Map<String, Long> withPrefix(Map<String, Long> values, String prefix) {
@@ -91,6 +94,7 @@ public record NodeUsage(
         connectionsByListener,
         connectionsByAddress,
         producerIds,
-        producerIdsByTopic);
+        producerIdsByTopic,
+        waitsWithNewDisk);
   }
 }

@@ -112,12 +112,7 @@ public record KafkaProblems(
     diagnoseScaleUpProgress()
         .ifPresentOrElse(problems::add, () -> problems.addAll(diagnoseDynamicSettings()));
     moves.diagnosePartitionsOnRemovedBrokers().ifPresent(problems::add);
-    diagnoseUnavailablePartitions(
-            KafkaMessages::offlinePartitions,
-            each -> !each.hasLeader() && !moves.isOnlyOnRemovedBrokers(each),
-            Partition::leaderCandidates,
-            starting)
-        .ifPresent(problems::add);
+    diagnoseOfflinePartitions(starting).ifPresent(problems::add);
     diagnoseUnavailablePartitions(
             KafkaMessages::readOnlyPartitions,
             Partition::isReadOnly,
@@ -127,6 +122,20 @@ public record KafkaProblems(
     return problems.stream()
         .map(each -> each.isError() ? each.withTraits(Trait.FOLLOWS_CPU_SHORTAGE) : each)
         .toList();
+  }
+
+  private Optional<Problem> diagnoseOfflinePartitions(List<String> starting) {
+    Predicate<Partition> isOffline =
+        each -> !each.hasLeader() && !moves.isOnlyOnRemovedBrokers(each);
+    List<Partition> replicated =
+        kafka.partitions(isOffline.and(each -> each.replicas().size() > 1));
+    Optional<Problem> problem = diagnoseUnavailablePartitions(
+        KafkaMessages::offlinePartitions, isOffline, Partition::leaderCandidates, starting);
+    if (starting.containsAll(brokerNames(replicated, Partition::leaderCandidates))) {
+      return problem;
+    }
+    return problem.map(
+        each -> new OfflinePartitions(context).diagnose(each, kafka.partitions(isOffline)));
   }
 
   private Optional<Problem> diagnoseUnavailablePartitions(

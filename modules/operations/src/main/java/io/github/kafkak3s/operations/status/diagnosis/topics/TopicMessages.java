@@ -46,6 +46,15 @@ final class TopicMessages {
         .withRule("KK3503");
   }
 
+  static Problem emptyLeader(String pod, String partitions, String restoreAdvice) {
+    return Problem.warning(pod + " started with an empty disk and became the leader of these"
+            + " partitions, so their other replicas are truncated too: " + partitions)
+        .withHelp(
+            "if a broker with such a replica is still down, copy its disk before it starts",
+            restoreAdvice,
+            "restart the consumers of these partitions, because the offsets begin at 0 again");
+  }
+
   static Problem missingTopic(String topicsWithVerb, String correction) {
     return Problem.error("The " + topicsWithVerb
             + " not exist in Kafka, although declared in kafka.yaml. Clients cannot"

@@ -108,11 +108,18 @@ public record TopicProblems(
     List<Problem> problems = new ArrayList<>();
     for (PodState pod : context.kafkaPods()) {
       List<String> emptied = findEmptiedPartitions(context.log(pod));
-      if (!emptied.isEmpty()) {
-        problems.add(TopicMessages.lostRecords(
-            pod.name(),
-            NameLists.joinNames(emptied),
-            new BackupAdvice(context).forLostRecords().orElse("")));
+      List<String> replicated = Partition.names(context
+          .kafka()
+          .partitions(each -> emptied.contains(each.name()) && each.replicas().size() > 1));
+      List<String> single =
+          emptied.stream().filter(name -> !replicated.contains(name)).toList();
+      String restore = new BackupAdvice(context).forLostRecords().orElse("");
+      if (!single.isEmpty()) {
+        problems.add(TopicMessages.lostRecords(pod.name(), NameLists.joinNames(single), restore));
+      }
+      if (!replicated.isEmpty()) {
+        problems.add(
+            TopicMessages.emptyLeader(pod.name(), NameLists.joinNames(replicated), restore));
       }
     }
     return problems;

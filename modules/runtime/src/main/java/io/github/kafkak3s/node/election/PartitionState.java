@@ -1,0 +1,50 @@
+package io.github.kafkak3s.node.election;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+
+/** A partition as a broker's metadata describes it. */
+public final class PartitionState {
+  private final TopicPartition id;
+  private final MetadataResponsePartition state;
+
+  private PartitionState(String topic, MetadataResponsePartition state) {
+    this.id = new TopicPartition(topic, state.partitionIndex());
+    this.state = state;
+  }
+
+  public static List<PartitionState> allIn(MetadataResponseData metadata) {
+    List<PartitionState> partitions = new ArrayList<>();
+    for (MetadataResponseTopic topic : metadata.topics()) {
+      topic.partitions().forEach(each -> partitions.add(new PartitionState(topic.name(), each)));
+    }
+    return partitions;
+  }
+
+  public TopicPartition id() {
+    return id;
+  }
+
+  public boolean isOffline() {
+    return state.leaderId() < 0;
+  }
+
+  public List<Integer> replicas() {
+    return state.replicaNodes();
+  }
+
+  public boolean isInSync(int broker) {
+    return state.isrNodes().contains(broker);
+  }
+
+  /** Returns the replicas whose broker is not fenced and whose log directory is online. */
+  public List<Integer> onlineReplicas() {
+    List<Integer> online = new ArrayList<>(replicas());
+    online.removeAll(state.offlineReplicas());
+    return online;
+  }
+}

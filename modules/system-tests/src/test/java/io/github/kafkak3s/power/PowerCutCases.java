@@ -1,0 +1,129 @@
+package io.github.kafkak3s.power;
+
+import static io.github.kafkak3s.power.PoweredCluster.TOPIC;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.LoopbackClient.Partition;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The scenarios with a dedicated controller. It stays up while the brokers fail one by one, so the
+ * test decides which broker Kafka waits for: broker 2. Broker 0 lags, and is the first replica of a
+ * partition, so a plain unclean election would lose records.
+ */
+final class PowerCutCases {
+  static final String CONTROLLER = "kafka-controller-0";
+
+  static final String DEDICATED = """
+      nodePools:
+        controller: {roles: [controller], replicas: 1, firstNodeId: 100, storage: {size: 1Gi}}
+        kafka: {roles: [broker], replicas: 3, firstNodeId: 0, storage: {size: 1Gi, volumes: 2}}
+      """;
+
+  private PowerCutCases() {}
+
+  /** Broker 2 has also the only replica of a partition, which must not keep it from starting. */
+  static void lastLeaderLosesItsDisks(PoweredCluster cluster) throws Exception {
+    cluster.client().createTopic("single", 3, 1);
+    cutPowerWithBrokerTwoLast(cluster);
+    cluster.emptyDisks("kafka-2");
+
+    cluster.boot(CONTROLLER, "kafka-2");
+    cluster.node("kafka-2").awaitLog("another broker is running");
+    cluster.boot("kafka-0");
+    cluster.node("kafka-2").awaitLog("its offline partitions have a leader on another broker");
+    cluster.awaitPartitions(each -> each.leader() < 0);
+    cluster.boot("kafka-1");
+
+    cluster.awaitInSync(0, 1, 2);
+    cluster.assertNoRecordLost();
+    assertTrue(
+        cluster.node("kafka-2").log().contains("Elected broker 1 as the leader of " + TOPIC));
+    assertEquals(
+        List.of(0, 1, 2),
+        cluster.client().partitions(TOPIC).stream()
+            .map(each -> each.replicas().iterator().next())
+            .sorted()
+            .toList(),
+        "the preferred leaders");
+  }
+
+  /** Without eligible leader replicas, even a clean shutdown leaves only the last broker's ISR. */
+  static void lastBrokerLosesOneDiskAfterCleanShutdown(PoweredCluster cluster) throws Exception {
+    cluster.write();
+    for (String pod : List.of("kafka-0", "kafka-1", "kafka-2", CONTROLLER)) {
+      cluster.node(pod).stop();
+    }
+    Path lost = cluster.logDirectories("kafka-2").stream()
+        .filter(directory -> Files.exists(directory.resolve(TOPIC + "-0")))
+        .findFirst()
+        .orElseThrow();
+    PoweredCluster.emptyDisk(lost);
+
+    cluster.boot(CONTROLLER, "kafka-0", "kafka-1", "kafka-2");
+
+    cluster.awaitInSync(0, 1, 2);
+    cluster.assertNoRecordLost();
+  }
+
+  static void lastLeaderStaysOff(PoweredCluster cluster) throws Exception {
+    Path catchingUp = cluster.logDirectories("kafka-2").get(0).resolve("catching-up");
+    Polling.until("an earlier new disk has caught up", () -> !Files.exists(catchingUp));
+    cutPowerWithBrokerTwoLast(cluster);
+
+    cluster.boot(CONTROLLER, "kafka-0", "kafka-1");
+
+    cluster.awaitInSync(0, 1);
+    cluster.assertNoRecordLost();
+    cluster.boot("kafka-2");
+    cluster.awaitInSync(0, 1, 2);
+  }
+
+  /** The only remaining disk is not erased, and its replicas lead once a person has agreed. */
+  static void twoBrokersLoseTheirDisks(PoweredCluster cluster) throws Exception {
+    cutPowerWithBrokerTwoLast(cluster);
+    cluster.emptyDisks("kafka-0");
+    cluster.emptyDisks("kafka-2");
+
+    cluster.boot(CONTROLLER, "kafka-0", "kafka-1", "kafka-2");
+    for (String pod : List.of("kafka-0", "kafka-2")) {
+      BareNode waiting = cluster.node(pod).awaitLog("its offline partitions have a leader");
+      assertFalse(waiting.log().contains("Elected"));
+    }
+    cluster.requestElections("kafka-1");
+
+    cluster.awaitInSync(0, 1, 2);
+    cluster.assertNoRecordLost();
+  }
+
+  /** The absent broker may have the only copy of acknowledged records, so nothing is elected. */
+  static void lastLeaderStaysOffWithoutSyncing(PoweredCluster cluster) throws Exception {
+    cutPowerWithBrokerTwoLast(cluster);
+
+    cluster.boot(CONTROLLER, "kafka-0", "kafka-1");
+    cluster.node("kafka-0").awaitLog("cannot prove that a running replica has all records");
+    assertEquals(
+        List.of(-1, -1, -1),
+        cluster.client().partitions(TOPIC).stream().map(Partition::leader).toList());
+    cluster.requestElections("kafka-0");
+
+    cluster.awaitInSync(0, 1);
+    assertEquals(10, cluster.client().produce(TOPIC, 10));
+  }
+
+  private static void cutPowerWithBrokerTwoLast(PoweredCluster cluster) throws Exception {
+    cluster.write();
+    cluster.cutPower("kafka-0");
+    cluster.awaitInSync(1, 2);
+    cluster.write();
+    cluster.cutPower("kafka-1");
+    cluster.awaitInSync(2);
+    cluster.cutPower("kafka-2", CONTROLLER);
+  }
+}

@@ -1,0 +1,17 @@
+package io.github.kafkak3s.power;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The short version of {@link PowerCutAllReleasesTest}. */
+@Tag("slow")
+class PowerCutTest {
+  @Test
+  void emptyDiskOfLastLeaderErasesNothing() throws Exception {
+    try (PoweredCluster cluster = PoweredCluster.start("4.3.1", PowerCutCases.DEDICATED)) {
+      // The guard needs no help from the other brokers, which the runbook relies on.
+      cluster.removeAgents("kafka-0", "kafka-1");
+      PowerCutCases.lastLeaderLosesItsDisks(cluster);
+    }
+  }
+}

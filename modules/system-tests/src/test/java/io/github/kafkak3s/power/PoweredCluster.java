@@ -1,0 +1,194 @@
+package io.github.kafkak3s.power;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.loopback.InitContainer;
+import io.github.kafkak3s.loopback.LoopbackClient;
+import io.github.kafkak3s.loopback.LoopbackClient.Partition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A generated cluster without a provisioner, whose pods run their format script and their agent,
+ * and can lose power and disks. Pods are named like {@code kafka-0}.
+ */
+final class PoweredCluster implements AutoCloseable {
+  /** A topic with three partitions and three replicas. */
+  static final String TOPIC = "orders";
+
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka, namespace: kafka}
+      spec:
+        version: %s
+      """;
+
+  private static final int CLIENT_PORT = 9092;
+
+  private final GeneratedCluster cluster;
+  private final Random random = new Random(1);
+  private final List<String> withoutAgent = new ArrayList<>();
+  private int acknowledged;
+  private int groups;
+
+  private PoweredCluster(GeneratedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Boots a new cluster with the given {@code spec} fields, and creates the {@link #TOPIC}. */
+  static PoweredCluster start(String release, String spec) throws Exception {
+    GeneratedCluster generated =
+        GeneratedCluster.of(release, KAFKA_YAML.formatted(release) + spec.indent(2));
+    try {
+      for (BareNode node : generated.nodesByPodName().values()) {
+        node.configure(node.options()
+            .with("log.flush.offset.checkpoint.interval.ms", "300")
+            .with("log.initial.task.delay.ms", "0"));
+      }
+      PoweredCluster started = new PoweredCluster(generated);
+      started.boot(generated.nodesByPodName().keySet().toArray(String[]::new));
+      for (BareNode node : generated.nodesByPodName().values()) {
+        GeneratedCluster.awaitReady(node);
+      }
+      started.client().createTopic(TOPIC, 3, 3);
+      return started;
+    } catch (Exception | AssertionError e) {
+      generated.close();
+      throw e;
+    }
+  }
+
+  BareNode node(String pod) {
+    return cluster.node(pod);
+  }
+
+  LoopbackClient client() throws IOException, InterruptedException {
+    LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(CLIENT_PORT));
+    client.setClientConfigs(
+        "default.api.timeout.ms=120000", "delivery.timeout.ms=120000", "max.block.ms=120000");
+    return client;
+  }
+
+  /** Makes pods start like those of a bundle with older defaults, which elect no leaders. */
+  void removeAgents(String... pods) {
+    withoutAgent.addAll(List.of(pods));
+  }
+
+  /** Starts pods, each as soon as its init container has ended. Does not wait for Kafka. */
+  void boot(String... pods) throws Exception {
+    Map<String, InitContainer> formatting = new LinkedHashMap<>();
+    for (String pod : pods) {
+      if (logDirectories(pod).stream()
+          .allMatch(each -> Files.exists(each.resolve("meta.properties")))) {
+        startKafka(pod);
+      } else {
+        formatting.put(pod, cluster.startInitContainer(pod));
+      }
+    }
+    for (Map.Entry<String, InitContainer> init : formatting.entrySet()) {
+      BareNode.ProcessResult result = init.getValue().awaitExit();
+      assertEquals(0, result.exitCode(), result::toString);
+      startKafka(init.getKey());
+    }
+  }
+
+  private void startKafka(String pod) throws IOException {
+    BareNode node = node(pod);
+    Files.writeString(node.directory().resolve("format.policy"), cluster.formatPolicy(pod));
+    node.configureJvm(withoutAgent.contains(pod) ? "-Dagent=none" : node.agentJvmOption())
+        .start();
+  }
+
+  /** Kills pods at once, and removes the records that they have not synced. */
+  void cutPower(String... pods) throws IOException {
+    Instant now = Instant.now();
+    List<UnsyncedTails> disks = Stream.of(pods)
+        .filter(pod -> node(pod).options().get("process.roles").contains("broker"))
+        .flatMap(pod -> logDirectories(pod).stream())
+        .map(UnsyncedTails::new)
+        .toList();
+    for (UnsyncedTails disk : disks) {
+      disk.awaitRecoveryPointsAfter(now);
+    }
+    Stream.of(pods).parallel().forEach(pod -> node(pod).kill());
+    for (UnsyncedTails disk : disks) {
+      disk.cutOff(random);
+    }
+  }
+
+  List<Path> logDirectories(String pod) {
+    return Stream.of(node(pod).options().get("log.dirs").split(",", -1))
+        .map(Path::of)
+        .toList();
+  }
+
+  /** Empties all disks of a pod that is down. */
+  void emptyDisks(String pod) throws IOException {
+    for (Path directory : logDirectories(pod)) {
+      emptyDisk(directory);
+    }
+  }
+
+  static void emptyDisk(Path logDirectory) throws IOException {
+    try (Stream<Path> files = Files.walk(logDirectory)) {
+      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(each);
+      }
+    }
+  }
+
+  /** Commits a transaction, and writes further records without a transaction. */
+  void write() throws IOException, InterruptedException {
+    acknowledged += client().produceInTransaction(TOPIC, 50);
+    acknowledged += client().produce(TOPIC, 50);
+  }
+
+  int acknowledgedRecords() {
+    return acknowledged;
+  }
+
+  /** Reads the committed records of the topic, up to the given number. */
+  int read(int records) throws IOException, InterruptedException {
+    groups++;
+    return client().consumeAll(TOPIC, "group-" + groups, records);
+  }
+
+  void assertNoRecordLost() throws IOException, InterruptedException {
+    assertEquals(acknowledged, read(acknowledged));
+  }
+
+  /** Waits until every partition of the topic has a leader and exactly the given ISR. */
+  void awaitInSync(Integer... brokers) throws IOException, InterruptedException {
+    awaitPartitions(each -> each.leader() >= 0 && each.inSync().equals(Set.of(brokers)));
+  }
+
+  void awaitPartitions(Predicate<Partition> condition) throws IOException, InterruptedException {
+    LoopbackClient client = client();
+    Polling.until(() -> client.partitions(TOPIC), all -> all.stream().allMatch(condition));
+  }
+
+  /** Runs the command that {@code status} prints for partitions that stay offline. */
+  void requestElections(String pod) throws IOException {
+    Files.createFile(node(pod).directory().resolve("elect-leaders"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.close();
+  }
+}
