@@ -78,6 +78,7 @@ final class BackupFixture {
       """;
 
   private final TestCluster testCluster;
+  private TestNamespace storage;
   private boolean hasFailed;
   private int pods;
 
@@ -111,7 +112,7 @@ final class BackupFixture {
 
   /** Deploys a cluster with the given value of {@code backup.whenLost}. */
   void deploy(String fields, String whenLost) {
-    TestNamespace storage = startStorage();
+    startStorage();
     project().write("kafka.yaml", """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
@@ -153,8 +154,12 @@ final class BackupFixture {
     awaitProvisioner();
   }
 
-  private TestNamespace startStorage() {
-    TestNamespace storage = testCluster.createNamespace("s3");
+  /** Starts the S3 server, unless it is running, and returns its namespace. */
+  TestNamespace startStorage() {
+    if (storage != null) {
+      return storage;
+    }
+    storage = testCluster.createNamespace("s3");
     project().write("s3.yaml", S3_SERVER);
     storage.kubectl("create", "-f", "s3.yaml");
     project().write(STORAGE_FILE, STORAGE_SECRET.formatted(namespace().name()));
@@ -196,6 +201,29 @@ final class BackupFixture {
     Wait.until(
         pod + " writes", () -> podLog(pod).lines().anyMatch(BackupWorkload.READY_MESSAGE::equals));
     return pod;
+  }
+
+  /** Waits until the log of a pod of the restore Job contains a text, and returns the log. */
+  String awaitRestoreLog(String text) {
+    StringBuilder log = new StringBuilder();
+    Wait.until("the restore logs \"" + text + "\"", () -> {
+      log.setLength(0);
+      return log.append(restoreLog()).indexOf(text) >= 0;
+    });
+    return log.toString();
+  }
+
+  String restoreLog() {
+    return namespace().kubectl("logs", restorePodSelector(), "-c", "restore", "--tail=-1");
+  }
+
+  String restorePodSelector() {
+    return namespace().list("jobs").stream()
+        .map(job -> job.at("/metadata/name").asString())
+        .filter(name -> name.startsWith("kafka-restore-"))
+        .map(name -> "-l=job-name=" + name)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("there is no restore Job"));
   }
 
   String podLog(String pod) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.e2e;
 
+import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,6 +118,10 @@ final class ClientDeployment {
 
   String log() {
     return namespace.kubectl("logs", "deployment/" + name);
+  }
+
+  String logSince(Instant time) {
+    return namespace.kubectl("logs", "deployment/" + name, "--since-time=" + time);
   }
 
   void delete() {

@@ -79,6 +79,9 @@ public final class ClientProgram {
   private void produceUntilSendFails() throws InterruptedException {
     Properties options = clientPropertiesWith(
         Map.of("acks", "all", "delivery.timeout.ms", "3600000", "metadata.max.age.ms", "30000"));
+    // Kafka accepts any sequence number from a new producer. If it rejects the first batch and
+    // accepts the second, as it can while an ISR recovers, the first batch fails until it expires.
+    options.put("max.in.flight.requests.per.connection", "1");
     KafkaProducer<String, String> producer =
         new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
     try {

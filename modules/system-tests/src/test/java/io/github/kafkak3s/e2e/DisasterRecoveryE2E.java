@@ -56,13 +56,14 @@ class DisasterRecoveryE2E {
       testCluster.applyManifests();
       testCluster.project().sh("kubectl create -f password.yaml").outputOrFail();
       site.createSecrets();
-      Wait.until("the restore has created a topic", () -> restoreLog().contains("Replicating"));
-      String log = restoreLog();
-      namespace.kubectl("delete", "pod", restorePodSelector(), "--grace-period=0", "--force");
+      Wait.until(
+          "the restore has created a topic", () -> site.restoreLog().contains("Replicating"));
+      String log = site.restoreLog();
+      namespace.kubectl("delete", "pod", site.restorePodSelector(), "--grace-period=0", "--force");
       assertFalse(log.contains("The restore is complete"), "the Job was killed too late");
       site.awaitProvisioner();
 
-      System.out.println("Before the kill:\n" + log + "After the kill:\n" + restoreLog());
+      System.out.println("Before the kill:\n" + log + "After the kill:\n" + site.restoreLog());
       site.assertNoRecordsLost("new cluster of four brokers, Job killed", written, TOPICS);
       assertEquals(
           12,
@@ -80,22 +81,8 @@ class DisasterRecoveryE2E {
     site.runScenario(() -> {
       testCluster.namespace().kubectl("delete", "jobs", "--all", "--cascade=foreground");
       testCluster.applyManifests();
-      Wait.until("the new Job has run", () -> restoreLog().contains("restore has already run"));
+      Wait.until(
+          "the new Job has run", () -> site.restoreLog().contains("restore has already run"));
     });
-  }
-
-  private static String restorePodSelector() {
-    return testCluster.namespace().list("jobs").stream()
-        .map(job -> job.at("/metadata/name").asString())
-        .filter(name -> name.startsWith("kafka-restore-"))
-        .map(name -> "-l=job-name=" + name)
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("there is no restore Job"));
-  }
-
-  private static String restoreLog() {
-    return testCluster
-        .namespace()
-        .kubectl("logs", restorePodSelector(), "-c", "restore", "--tail=-1");
   }
 }

@@ -274,6 +274,21 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     return client;
   }
 
+  /** Starts a program that answers count requests like {@link ClientProgram}. */
+  void startClient(String secret, Class<?> program) {
+    startedClients++;
+    clients.add(
+        ClientDeployment.start(project, namespace(), "client-" + startedClients, secret, program));
+  }
+
+  /** Deletes a client that is expected to have lost records, and returns its final count. */
+  RecordCounts abandonClient(ClientDeployment client) {
+    RecordCounts counts = client.takeRecordCounts();
+    clients.remove(client);
+    client.delete();
+    return counts;
+  }
+
   /** Starts a client for the default plaintext listener. */
   ClientDeployment startPlaintextClient() {
     String secret = "plaintext-" + startedClients;

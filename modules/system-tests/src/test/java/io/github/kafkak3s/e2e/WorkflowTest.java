@@ -27,6 +27,8 @@ class WorkflowTest {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith("E2E.java"))
+          // These classes need tools/lab, because k3d cannot lose unsynced writes.
+          .filter(name -> !name.startsWith("PowerCut"))
           .map(name -> name.replace(".java", ""))
           .sorted()
           .toList();
