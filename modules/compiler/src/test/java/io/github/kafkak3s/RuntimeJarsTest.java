@@ -101,8 +101,8 @@ class RuntimeJarsTest {
         List.of("--release", "11", "-proc:none", "-cp", classPath, "-d", output.toString()));
     Path root = CaseFiles.repositoryRoot().resolve("modules/runtime/src/main/java");
     arguments.addAll(List.of("-sourcepath", root.toString()));
-    try (Stream<Path> sources = Files.list(root.resolve("io/github/kafkak3s/node"))) {
-      sources.forEach(source -> arguments.add(source.toString()));
+    try (Stream<Path> sources = Files.walk(root.resolve("io/github/kafkak3s/node"))) {
+      sources.filter(Files::isRegularFile).forEach(source -> arguments.add(source.toString()));
     }
     assertEquals(
         0,

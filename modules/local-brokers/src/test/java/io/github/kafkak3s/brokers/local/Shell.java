@@ -25,8 +25,9 @@ record Shell(List<String> command, String path) {
   /** Returns the BusyBox shell and applets used by Alpine images. */
   static Shell busybox() throws IOException {
     Path applets = Files.createDirectories(CaseFiles.forkDirectory("busybox"));
-    for (String applet :
-        List.of("sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout", "mkdir", "rm", "sync")) {
+    for (String applet : List.of(
+        "sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout", "mkdir",
+        "rm", "sync")) {
       Path link = applets.resolve(applet);
       if (!Files.exists(link)) {
         Files.createSymbolicLink(link, Executables.find("busybox").orElseThrow());
