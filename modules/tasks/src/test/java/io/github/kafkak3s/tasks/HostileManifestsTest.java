@@ -239,7 +239,7 @@ class HostileManifestsTest {
     assertHasFinding(
         "KK1008",
         lintAndAssertLinearAllocation(
-            500, size -> "kind: A #\n" + comment.repeat(size) + "\nb: 1\n"));
+            500, size -> "apiVersion: v1 #\n" + comment.repeat(size) + "\nb: 1\n"));
   }
 
   @Test

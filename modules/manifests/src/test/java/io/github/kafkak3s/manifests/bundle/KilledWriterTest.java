@@ -30,14 +30,15 @@ class KilledWriterTest {
   private static final int VARIANTS = 4;
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-  /** The child process. It writes the variants in a loop and prints a line after each write. */
+  /** The child process. It writes the variants in a loop and prints a line before each write. */
   static final class Writer {
     private Writer() {}
 
     public static void main(String[] args) {
       for (int i = 0; ; i++) {
-        writeOutput(Path.of(args[0]), compiledOutput(i % VARIANTS));
-        System.out.println(i);
+        int round = i;
+        writeOutput(
+            Path.of(args[0]), compiledOutput(i % VARIANTS), () -> System.out.println(round));
       }
     }
   }
@@ -82,7 +83,7 @@ class KilledWriterTest {
       assertTrue(found.keySet().containsAll(foreign.keySet()));
       interrupted += temporary > 0 ? 1 : 0;
       GeneratedOutput next = compiledOutput(random.nextInt(VARIANTS));
-      writeOutput(output, next);
+      writeOutput(output, next, () -> {});
       Map<String, String> repaired = new TreeMap<>(expectedFiles(next));
       repaired.putAll(foreign);
       assertEquals(repaired, readFilesOnDisk(output));
@@ -102,7 +103,9 @@ class KilledWriterTest {
         .redirectErrorStream(true)
         .start();
     try (BufferedReader lines = child.inputReader()) {
+      // The first round may find nothing to write.
       assertEquals("0", lines.readLine());
+      assertEquals("1", lines.readLine());
       Thread.sleep(random.nextInt(25), random.nextInt(1_000_000));
       assertTrue(child.isAlive());
     } finally {
@@ -110,12 +113,16 @@ class KilledWriterTest {
     }
   }
 
-  private static void writeOutput(Path output, GeneratedOutput generatedOutput) {
+  private static void writeOutput(
+      Path output, GeneratedOutput generatedOutput, Runnable beforeWrite) {
     Findings findings = new Findings();
     BundleStore store = new BundleStore(output, "deploy");
     boolean isWritten = store
         .compare(generatedOutput, findings)
-        .flatMap(found -> store.write(found, findings))
+        .flatMap(found -> {
+          beforeWrite.run();
+          return store.write(found, findings);
+        })
         .isPresent();
     assertTrue(isWritten, findings.sorted()::toString);
   }
