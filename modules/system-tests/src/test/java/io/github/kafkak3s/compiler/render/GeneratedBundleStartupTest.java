@@ -73,6 +73,7 @@ class GeneratedBundleStartupTest {
       "listeners",
       "log.dirs",
       "metadata.log.dir",
+      "log.flush.interval.messages",
       "offsets.topic.num.partitions",
       "transaction.state.log.num.partitions",
       "host names",
