@@ -27,7 +27,7 @@ class DataAdviceTest {
   /**
    * The rules that give such advice without {@link Reporter#MOVE_WARNING}, and why it is safe. Add
    * a rule only after asking what its advice does if the path or object holds Kafka's data, and
-   * list it in docs/advice-audit.md.
+   * list it in tools/advice-audit.md.
    */
   private static final Map<String, String> REVIEWED = Map.ofEntries(
       Map.entry("KK1002", "the API server rejects the pods, so they have no data"),

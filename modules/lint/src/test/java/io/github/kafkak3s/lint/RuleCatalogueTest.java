@@ -33,7 +33,6 @@ import org.yaml.snakeyaml.Yaml;
 class RuleCatalogueTest {
   private static final Path PAGES = CaseFiles.repositoryRoot().resolve("docs/rules");
   private static final String INDEX = "index.md";
-  private static final String REPRODUCED_RULES_PAGE = "reproduced.md";
   private static final List<String> SECTIONS =
       List.of("## Problem", "## Example", "## What happens", "## Fix", "## When to suppress");
 
@@ -143,7 +142,7 @@ class RuleCatalogueTest {
     try (Stream<Path> pages = Files.list(PAGES)) {
       pages
           .map(page -> page.getFileName().toString())
-          .filter(name -> !name.equals(INDEX) && !name.equals(REPRODUCED_RULES_PAGE))
+          .filter(name -> !name.equals(INDEX))
           .filter(name -> RuleTable.rows().stream()
               .noneMatch(row -> row.rule().pageFileName().equals(name)))
           .forEach(orphans::add);

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps docs/rules/reproduced.md in sync with the tests. That page lists the rules whose
+ * Keeps tools/reproduced-rules.md in sync with the tests. That page lists the rules whose
  * consequences are reproduced on real brokers, and the affected releases. It also explains why the
  * other rules have no such test.
  */
@@ -93,8 +93,8 @@ class ReproducedRulesTest {
     StringBuilder without = new StringBuilder();
     for (RuleTable.Row row : RuleIndex.activeRuleRows()) {
       String id = row.rule().id();
-      String start =
-          "| " + RuleIndex.markdownLinkTo(row.rule()) + " | " + row.rule().slug() + " | ";
+      String start = "| [%s](../docs/rules/%s) | %s | "
+          .formatted(id, row.rule().pageFileName(), row.rule().slug());
       List<Method> methods = cases.getOrDefault(id, List.of());
       if (!methods.isEmpty()) {
         with.append(start)
@@ -159,6 +159,6 @@ class ReproducedRulesTest {
   @Test
   void reproducedRulesPageIsUpToDate() throws Exception {
     GoldenFiles.assertFileMatches(
-        CaseFiles.repositoryRoot().resolve("docs/rules/reproduced.md"), renderPage());
+        CaseFiles.repositoryRoot().resolve("tools/reproduced-rules.md"), renderPage());
   }
 }

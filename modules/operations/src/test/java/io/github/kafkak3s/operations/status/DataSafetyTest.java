@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that no help of {@code status} endangers records. {@code docs/advice-audit.md} lists the
+ * Tests that no help of {@code status} endangers records. {@code tools/advice-audit.md} lists the
  * advice.
  */
 class DataSafetyTest {
