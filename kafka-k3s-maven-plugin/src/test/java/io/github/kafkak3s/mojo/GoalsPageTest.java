@@ -1,13 +1,17 @@
 package io.github.kafkak3s.mojo;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
-import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.descriptor.MojoDescriptor;
 import org.apache.maven.plugin.descriptor.Parameter;
 import org.apache.maven.plugin.descriptor.PluginDescriptorBuilder;
@@ -27,6 +31,14 @@ class GoalsPageTest {
 
       There are guides for [lint](lint.md), for [rehearse](rehearse.md), and for [start, stop, run and go-offline](local-brokers.md).
       """;
+  private static final String TABLE_HEADER =
+      "\n| POM element | Command line | Default | Description |\n|---|---|---|---|\n";
+
+  /** A parameter's table row. The parameter is shared if several goals have an equal row. */
+  private record Row(String name, String markdown) {
+    static final Comparator<Row> ORDER =
+        Comparator.comparing((Row row) -> row.name().startsWith("skip")).thenComparing(Row::name);
+  }
 
   @Test
   void pageIsUpToDate() throws Exception {
@@ -45,24 +57,52 @@ class GoalsPageTest {
     }
   }
 
-  private static String renderPage(List<MojoDescriptor> goals) throws IOException {
+  private static String renderPage(List<MojoDescriptor> goals) {
+    List<Row> allRows = goals.stream().flatMap(goal -> rowsOf(goal).stream()).toList();
+    List<Row> sharedRows = allRows.stream()
+        .filter(row -> Collections.frequency(allRows, row) > 1)
+        .distinct()
+        .sorted(Row.ORDER)
+        .toList();
+    assertEquals(
+        sharedRows.size(),
+        sharedRows.stream().map(Row::name).distinct().count(),
+        "Goals refer to shared parameters by name, so each name needs one description");
+
     StringBuilder page = new StringBuilder(PAGE_HEADER);
-    for (MojoDescriptor goal : goals) {
-      page.append("\n## ").append(goal.getGoal()).append("\n\n");
-      page.append(htmlToMarkdownLine(goal.getDescription())).append("\n\n");
-      if (goal.getPhase() != null) {
-        page.append("Default phase: `").append(goal.getPhase()).append("`.\n\n");
-      }
-      page.append("| POM element | Command line | Default | Description |\n|---|---|---|---|\n");
-      goal.getParameters().stream()
-          .filter(Parameter::isEditable)
-          .filter(parameter -> !parameter.getName().equals("skip"))
-          .sorted(
-              Comparator.comparing((Parameter parameter) -> parameter.getName().startsWith("skip"))
-                  .thenComparing(Parameter::getName))
-          .forEach(parameter -> page.append(renderParameterRow(goal, parameter)));
+    goals.forEach(goal -> page.append(renderGoal(goal, sharedRows)));
+    return page + "\n## Shared parameters\n" + renderTable(sharedRows);
+  }
+
+  private static String renderGoal(MojoDescriptor goal, List<Row> sharedRows) {
+    StringBuilder section = new StringBuilder("\n## " + goal.getGoal() + "\n\n");
+    section.append(htmlToMarkdownLine(goal.getDescription())).append("\n");
+    if (goal.getPhase() != null) {
+      section.append("\nDefault phase: `").append(goal.getPhase()).append("`.\n");
     }
-    return page.toString();
+    Map<Boolean, List<Row>> rowsByShared =
+        rowsOf(goal).stream().collect(Collectors.partitioningBy(sharedRows::contains));
+    if (!rowsByShared.get(true).isEmpty()) {
+      section.append(rowsByShared.get(true).stream()
+          .map(row -> "`" + row.name() + "`")
+          .collect(Collectors.joining(", ", "\n[Shared parameters](#shared-parameters): ", ".\n")));
+    }
+    return section + renderTable(rowsByShared.get(false));
+  }
+
+  private static String renderTable(List<Row> rows) {
+    return rows.isEmpty()
+        ? ""
+        : rows.stream().map(Row::markdown).collect(Collectors.joining("", TABLE_HEADER, ""));
+  }
+
+  private static List<Row> rowsOf(MojoDescriptor goal) {
+    return goal.getParameters().stream()
+        .filter(Parameter::isEditable)
+        .filter(parameter -> !parameter.getName().equals("skip"))
+        .map(parameter -> new Row(parameter.getName(), renderParameterRow(goal, parameter)))
+        .sorted(Row.ORDER)
+        .toList();
   }
 
   private static String renderParameterRow(MojoDescriptor goal, Parameter parameter) {
