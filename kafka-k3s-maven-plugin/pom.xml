@@ -230,6 +230,17 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests and the goals run Git. Hide the user's settings, such as commit signing, hooks and ignored files. -->
+          <environmentVariables>
+            <GIT_CONFIG_GLOBAL>/dev/null</GIT_CONFIG_GLOBAL>
+            <GIT_CONFIG_NOSYSTEM>1</GIT_CONFIG_NOSYSTEM>
+            <XDG_CONFIG_HOME>${project.build.directory}/no-user-config</XDG_CONFIG_HOME>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-plugin-plugin</artifactId>
         <version>3.15.2</version>
         <configuration>

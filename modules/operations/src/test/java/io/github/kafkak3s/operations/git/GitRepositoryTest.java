@@ -14,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Requires(Requirement.POSIX)
 class GitRepositoryTest {
+  /** Hides the user's and the system's settings, such as {@code safe.directory=*}. */
+  private static final Map<String, String> NO_GIT_CONFIG =
+      Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1");
+
   /** Checks the message for each way in which the Git comparison can fail. */
   @Test
   void reportsWhyComparisonFailed(@TempDir Path directory) throws Exception {
@@ -49,7 +53,7 @@ class GitRepositoryTest {
 
   private static String comparisonError(List<String> program, Path directory, String revision) {
     try {
-      GitRepository.open(new Git(program, directory, Map.of())).mergeBase(revision, "");
+      GitRepository.open(new Git(program, directory, NO_GIT_CONFIG)).mergeBase(revision, "");
       return "";
     } catch (GitException e) {
       return e.getMessage();
@@ -72,7 +76,8 @@ class GitRepositoryTest {
     }
     run(clone, "git add -A; git commit -qm more; git rm -rq .");
 
-    GitCommit head = GitRepository.containing(clone.resolve("a [1]"), Map.of()).commit("HEAD", "");
+    GitCommit head =
+        GitRepository.containing(clone.resolve("a [1]"), NO_GIT_CONFIG).commit("HEAD", "");
 
     assertEquals(files, head.read(head.list("a [1]")));
   }
@@ -89,7 +94,7 @@ class GitRepositoryTest {
         git cat-file -p HEAD:secret.yaml | grep -aq cynva
         """);
 
-    GitCommit head = GitRepository.containing(clone, Map.of()).commit("HEAD", "");
+    GitCommit head = GitRepository.containing(clone, NO_GIT_CONFIG).commit("HEAD", "");
 
     assertEquals(Map.of("secret.yaml", "kind: plain\n"), head.read(head.list("secret.yaml")));
   }
@@ -114,9 +119,7 @@ class GitRepositoryTest {
     ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script)
         .directory(directory.toFile())
         .redirectErrorStream(true);
-    shell
-        .environment()
-        .putAll(Map.of("GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1"));
+    shell.environment().putAll(NO_GIT_CONFIG);
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
