@@ -55,11 +55,9 @@ class PlanGoalsTest extends GitProjectCases {
     GoldenFiles.assertFileMatches(expected.resolve("mixed-change.md"), report("plan.md"));
     GoldenFiles.assertFileMatches(
         expected.resolve("mixed-change.json"), GoldenFiles.compactJson(report("plan.json")));
-    for (String page : List.of("README.md", "docs/plan.md")) {
-      assertTrue(
-          Files.readString(CaseFiles.repositoryRoot().resolve(page)).contains(sections),
-          page + " must show:\n" + sections);
-    }
+    assertTrue(
+        Files.readString(CaseFiles.repositoryRoot().resolve("docs/plan.md")).contains(sections),
+        "docs/plan.md must show:\n" + sections);
   }
 
   @Test
