@@ -42,7 +42,7 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
-    <builds.included>*/pom.xml,init</builds.included>
+    <builds.included>*/pom.xml,init,quickstart</builds.included>
     <builds.excluded>adoption/pom.xml,quarkus/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
   </properties>
 

@@ -19,6 +19,7 @@ final class ManualPages {
    */
   private static final Map<String, String> ALIASES = Map.of(
       "companions", "ecosystem-tools",
+      "first-change", "quickstart",
       "growing", "scaling",
       "living-with-findings", "managing-findings",
       "outside", "external-access");

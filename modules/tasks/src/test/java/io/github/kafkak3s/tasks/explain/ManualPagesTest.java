@@ -21,9 +21,11 @@ class ManualPagesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "advice-audit",
         "clients",
         "companions",
         "environments",
+        "first-change",
         "from-manifests",
         "gitops",
         "goals",
@@ -55,6 +57,7 @@ class ManualPagesTest {
   @ParameterizedTest
   @CsvSource({
     "companions, ecosystem-tools",
+    "first-change, quickstart",
     "growing, scaling",
     "growing.md, scaling",
     "living-with-findings, managing-findings",
