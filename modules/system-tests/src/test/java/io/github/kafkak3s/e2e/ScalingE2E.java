@@ -48,7 +48,7 @@ class ScalingE2E {
       testCluster.deploy();
       testCluster.awaitMoverLog("broker 102 is empty");
       assertCopiedBytesNearMinimum("4 to 3 brokers", onFourth);
-      assertStatusShows("empty, safe to remove");
+      testCluster.awaitStatus("empty, safe to remove");
       testCluster.project().replaceInKafkaYaml(drainField(FOURTH_BROKER), "");
       testCluster.project().replaceInKafkaYaml(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
@@ -108,7 +108,7 @@ class ScalingE2E {
           Wait.until("the mover copies", () -> testCluster.moverLog().contains("move ballast"));
           assertTrue(
               files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
-          assertStatusShows(" or more at 300.0 KiB/s per broker");
+          testCluster.awaitStatus(" or more at 300.0 KiB/s per broker");
           // Expect a finished rollout, or Argo CD and Flux would report a replica move as
           // unhealthy.
           testCluster
@@ -232,12 +232,6 @@ class ScalingE2E {
 
   private static String kubernetesNodeOf(String pod) {
     return testCluster.namespace().kubectl("get", "pod", pod, "-o", "jsonpath={.spec.nodeName}");
-  }
-
-  private static void assertStatusShows(String text) {
-    String status = testCluster.project().mvn("status");
-    System.out.print(status);
-    assertTrue(status.contains(text), status);
   }
 
   private static long bytesOnFirstBrokers() {

@@ -415,4 +415,15 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         && status.path("updatedReplicas").asInt(0) == replicas
         && status.path("readyReplicas").asInt(0) == replicas;
   }
+
+  /**
+   * Repeats the status goal until it prints a text, because a query can time out on a busy machine.
+   */
+  void awaitStatus(String text) {
+    Wait.until("status shows \"" + text + "\"", () -> {
+      String status = project().startMvn("status").awaitExit().output();
+      System.out.println(status);
+      return status.contains(text);
+    });
+  }
 }
