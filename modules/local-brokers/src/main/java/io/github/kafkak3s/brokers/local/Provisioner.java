@@ -156,7 +156,7 @@ public final class Provisioner {
       throw new LocalException(message + " in time" + reason);
     }
     if (exitCode.getAsInt() != 0) {
-      throw new RejectedStateException(message + reason);
+      throw new RejectedStateException("Kafka does not match kafka.yaml" + reason);
     }
     return output.subList(0, output.size() - 1);
   }

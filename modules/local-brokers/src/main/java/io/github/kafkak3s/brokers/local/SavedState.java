@@ -8,9 +8,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The credentials, ports and disks that a local cluster keeps across restarts, so that running
@@ -22,6 +24,7 @@ public final class SavedState {
   static final String DIRECTORY = "saved";
   private static final String FILE = "state.properties";
   private static final String DISKS = "disks";
+  private static final String OTHER_DISKS = "other-disks";
   private static final String LAYOUT_KEY = "disks.layout";
   private static final String CHECKSUM_KEY = "checksum";
 
@@ -50,7 +53,8 @@ public final class SavedState {
   }
 
   /**
-   * Reads the saved values, and deletes disks that do not fit the cluster.
+   * Reads the saved values, and selects the disks that fit the cluster. Other disks are set aside
+   * until their layout returns.
    *
    * @param layout describes everything that is fixed when the disks are formatted
    */
@@ -63,11 +67,37 @@ public final class SavedState {
     if (values.isEmpty() && Files.isRegularFile(file)) {
       values.putAll(readIfIntact(file));
     }
-    if (!layout.equals(values.put(LAYOUT_KEY, layout)) || shouldDiscardDisks) {
+    String previous = values.put(LAYOUT_KEY, layout);
+    if (shouldDiscardDisks) {
       RunDirectory.deleteRecursively(directory.resolve(DISKS));
+      RunDirectory.deleteRecursively(directory.resolve(OTHER_DISKS));
       shouldDiscardDisks = false;
+    } else if (!layout.equals(previous)) {
+      switchDisks(Objects.toString(previous, ""), layout);
     }
     reusesDisks = Files.isDirectory(directory.resolve(DISKS));
+  }
+
+  /**
+   * Disks whose saved values are lost are not used again, because their credentials are unknown.
+   */
+  private void switchDisks(String previousLayout, String layout) throws IOException {
+    Path disks = directory.resolve(DISKS);
+    Path others = directory.resolve(OTHER_DISKS);
+    if (Files.isDirectory(disks)) {
+      String name = UUID.randomUUID().toString();
+      Files.move(disks, Files.createDirectories(others).resolve(name));
+      values.put(keyOfOtherDisks(previousLayout), name);
+    }
+    String earlier = values.remove(keyOfOtherDisks(layout));
+    if (earlier != null && Files.isDirectory(others.resolve(earlier))) {
+      Files.move(others.resolve(earlier), disks);
+    }
+    save();
+  }
+
+  private static String keyOfOtherDisks(String layout) {
+    return OTHER_DISKS + "." + new Checksum().add(layout).toHexAndReset();
   }
 
   /** Returns no values for a damaged file, so that the cluster starts from scratch. */

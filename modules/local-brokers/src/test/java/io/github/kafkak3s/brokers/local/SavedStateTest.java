@@ -57,9 +57,12 @@ class SavedStateTest {
   }
 
   @Test
-  void otherLayoutKeepsCredentialsButNotDisks() throws Exception {
+  void otherLayoutKeepsCredentialsAndSetsDisksAside() throws Exception {
     assertEquals(Optional.of("secret"), open("three nodes").get("password.shop"));
     assertFalse(Files.exists(disk));
+
+    assertTrue(open("one node").reusesDisks());
+    assertTrue(Files.exists(disk));
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks.local;
 
 import io.github.kafkak3s.brokers.local.LocalException;
+import io.github.kafkak3s.brokers.local.RejectedStateException;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.plan.Change;
@@ -76,12 +77,12 @@ final class LiveEdits {
     } catch (TaskFailureException e) {
       project.log().error(e.getMessage());
       project.log().warn("Nothing was applied. The brokers keep running");
+    } catch (RejectedStateException e) {
+      project.log().warn(e.getMessage());
+      project.log().warn("Undo the edit if it caused this. " + RunTask.RESET_ADVICE);
     } catch (LocalException e) {
       project.log().error(e.getMessage());
-      project
-          .log()
-          .warn(
-              "Undo the edit, or restart this goal. If necessary, the restart deletes all local records");
+      project.log().warn("To try again, save the file again or restart this goal");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

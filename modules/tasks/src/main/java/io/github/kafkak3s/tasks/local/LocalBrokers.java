@@ -4,8 +4,11 @@ import io.github.kafkak3s.brokers.local.InBrokerProvisioner;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.LocalPod;
+import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.local.PodSupervisor;
+import io.github.kafkak3s.brokers.local.RejectedStateException;
+import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.tasks.TaskLog;
 import java.io.IOException;
@@ -46,7 +49,7 @@ final class LocalBrokers implements AutoCloseable {
    * topics and users. Stops all pods if any step fails.
    *
    * @param bundle the cluster's manifests
-   * @param directory the cluster's directory, where the files for tests are written
+   * @param settings the settings that the cluster was prepared with
    * @param timeout the maximum time to wait
    * @param shouldRestart whether to restart pods that exit, as the kubelet does
    * @throws LocalException if a pod exits or is not ready in time; the message includes errors from
@@ -55,17 +58,17 @@ final class LocalBrokers implements AutoCloseable {
   static LocalBrokers start(
       ManifestModel bundle,
       LocalCluster cluster,
-      Path directory,
+      LocalSettings settings,
       Duration timeout,
       boolean shouldRestart,
       TaskLog log)
       throws LocalException, InterruptedException {
-    LocalBrokers brokers = new LocalBrokers(cluster, directory, shouldRestart, log);
+    LocalBrokers brokers = new LocalBrokers(cluster, settings.directory(), shouldRestart, log);
     cluster.setCloseAction(brokers.files::deletePodList);
     boolean isServing = false;
     try {
       brokers.startPods(timeout);
-      brokers.applyTopicsAndUsers(bundle, timeout).forEach(log::info);
+      brokers.provision(bundle, settings.saved(), timeout);
       brokers.files.write();
       brokers.thread.start();
       cluster.markServing();
@@ -98,6 +101,22 @@ final class LocalBrokers implements AutoCloseable {
       }
       Thread.sleep(START_POLL_MILLIS);
       supervisor.poll();
+    }
+  }
+
+  /**
+   * The disks of an earlier run may prevent a change, which is no reason to delete their records.
+   */
+  private void provision(ManifestModel bundle, SavedState saved, Duration timeout)
+      throws LocalException, InterruptedException {
+    try {
+      applyTopicsAndUsers(bundle, timeout).forEach(log::info);
+    } catch (RejectedStateException e) {
+      if (!saved.reusesDisks()) {
+        throw e;
+      }
+      log.warn(e.getMessage());
+      log.warn(RunTask.RESET_ADVICE);
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.Optional;
 public final class RunTask {
 
   static final String DIRECTORY = "run";
+  static final String RESET_ADVICE =
+      "To delete all local records and apply everything, restart this goal with -Dkafka-k3s.local.reset";
   private static final long RESTART_DELAY_MILLIS = 3_000;
   private static final long POLL_MILLIS = 300;
   private static final int POLLS_AFTER_BURST = 3;

@@ -6,7 +6,6 @@ import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.LocalSettings;
 import io.github.kafkak3s.brokers.local.LocalSettings.FixedPorts;
-import io.github.kafkak3s.brokers.local.RejectedStateException;
 import io.github.kafkak3s.brokers.local.SavedState;
 import io.github.kafkak3s.brokers.local.Windows;
 import io.github.kafkak3s.brokers.local.secure.TestCredentials;
@@ -107,7 +106,7 @@ public record StartTask(
     Duration limit = GoalParameters.parseSeconds("local.timeout", timeoutSeconds);
     KafkaJars kafka = jars.resolve(cluster.release(log), log);
     try {
-      LocalBrokers brokers = startWithSuitableDisks(cluster, kafka, settings, limit);
+      LocalBrokers brokers = startBrokers(cluster, kafka, settings, limit);
       logClientSettings(project, brokers.cluster(), settings.directory());
       return new StartedCluster(brokers, project, compiled, expected, isPermissive);
     } catch (LocalException e) {
@@ -135,7 +134,7 @@ public record StartTask(
         .forEach(finding -> log.warn(finding.message() + "\n  help: " + finding.help()));
   }
 
-  private LocalBrokers startWithSuitableDisks(
+  private LocalBrokers startBrokers(
       RunnableCluster cluster, KafkaJars kafka, LocalSettings settings, Duration limit)
       throws LocalException, InterruptedException {
     LocalCluster local = LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
@@ -147,17 +146,7 @@ public record StartTask(
               ? "Reusing the disks of the last run. To start with empty disks, add -Dkafka-k3s.local.reset"
               : "Starting with empty disks");
     }
-    try {
-      return LocalBrokers.start(
-          cluster.bundle(), local, settings.directory(), limit, restartsExitedBrokers, log);
-    } catch (RejectedStateException e) {
-      if (!saved.reusesDisks()) {
-        throw e;
-      }
-      log.warn("Deleting the records of the last run. " + e.getMessage());
-      saved.discardDisks();
-      return startWithSuitableDisks(cluster, kafka, settings, limit);
-    }
+    return LocalBrokers.start(cluster.bundle(), local, settings, limit, restartsExitedBrokers, log);
   }
 
   private void logClientSettings(Project project, LocalCluster local, Path directory) {
