@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          e75c0554023bdf13df9467a2b9fb969b090fe23661ef1afcf366194c375e7ceb
+          d6235b02e0e4ced6b47d48a0102662d08ea465bb400288d4a1cb125e3d325da1
           # begin billing
           da510b7167c9c6c2
           # end billing

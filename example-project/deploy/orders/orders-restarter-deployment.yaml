@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=1d3f623ace
+            - orders=f4982577b3
           resources:
             requests:
               cpu: 20m

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 1d3f623ace
+    kafka-k3s/rollout: f4982577b3
     kafka-k3s/defaults: "11"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -42,7 +42,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 7e5efdd96ec8287f9c8a46a5f60a5d4c6844c4f9511ed0446fb5e2e3438c388f
+        kafka-k3s/config-sha256: 7d88d4e2213b121b9fe3323aa3151ccb21448e8ecd466ad116a5fe5528c2426e
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -129,7 +129,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true
             - CLASSPATH=/etc/kafka-k3s/node.jar
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh

@@ -43,3 +43,18 @@ tests:
         eval_time: 65m
         exp_samples:
           - {labels: '{alertname="KafkaUsageNotMonitored"}', value: 1}
+  - name: a hung disk keeps firing after its agent has stopped, and one slow write does not fire
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_disk_wait_seconds{kafka_cluster="kafka/kafka", pod="kafka-0"}', values: 0 0 45 stale}
+      - {series: 'kafka_node_disk_wait_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0 0 4 0x20}
+      - {series: 'kafka_node_disk_sync_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0 0 4 0x20}
+      - {series: 'kafka_node_disk_sync_seconds{kafka_cluster="kafka/kafka", pod="kafka-2"}', values: 2x20}
+      - {series: 'kafka_node_producer_id_expiration_seconds{kafka_cluster="kafka/kafka", pod="kafka-2"}', values: 1350x20}
+    promql_expr_test:
+      - expr: count by (alertname, pod) (ALERTS{alertstate="firing", alertname=~"Kafka(Disk|Producer).*"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="KafkaDiskHung", pod="kafka-0"}', value: 1}
+          - {labels: '{alertname="KafkaDiskSlow", pod="kafka-2"}', value: 1}
+          - {labels: '{alertname="KafkaProducerIdsExpireEarly", pod="kafka-2"}', value: 1}

@@ -46,13 +46,12 @@ spec:
 #> Other differences:
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - offsets.topic.replication.factor was 1 and is now 3.
-#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - share.coordinator.state.topic.min.isr was 1 and is now 2.
 #>   - share.coordinator.state.topic.replication.factor was 1 and is now 3.
 #>   - transaction.state.log.min.isr was 1 and is now 2.

@@ -48,11 +48,10 @@ spec:
 #>   - The new cluster has no Service for kafka-headless:9092, kafka-headless:9094. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 6000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 6000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
-#>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.

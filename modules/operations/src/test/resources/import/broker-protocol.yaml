@@ -49,12 +49,11 @@ spec:
 #> Other differences:
 #>   - default.replication.factor was 1 and is now 3.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
-#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The memory request of the brokers was not set and is now 1Gi.

@@ -43,11 +43,10 @@ spec:
 #>   - The listener PLAINTEXT was external (port 9092, PLAINTEXT) and is now internal (port 9092, PLAINTEXT).
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 800.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 16777216.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 800.
-#>   - max.connections.per.ip was 2147483647 and is now 240.
-#>   - producer.id.expiration.ms was 86400000 and is now 1800000.
+#>   - max.connections.per.ip was 2147483647 and is now 600.
 #>   - transaction.state.log.min.isr was 2 and is now 1.
 #>   - transaction.state.log.replication.factor was 3 and is now 1.
 #>   - The storage of the brokers was of unknown size and is now 10Gi.

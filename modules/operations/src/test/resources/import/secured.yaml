@@ -71,13 +71,13 @@ spec:
 #>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 18000.
+#>   - listener.name.outside.max.connections was unset and is now 10800.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 18000.
 #>   - max.connections.per.ip was 2147483647 and is now 5400.
 #>   - metrics.plugin.password was set and is now unset.
 #>   - metrics.plugin.place was set and is now unset.
 #>   - offsets.topic.replication.factor was 3 and is now 1.
-#>   - producer.id.expiration.ms was 86400000 and is now 21600000.
 #>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
 #>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
 #>   - transaction.state.log.min.isr was 2 and is now 1.

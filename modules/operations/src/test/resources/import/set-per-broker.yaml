@@ -46,11 +46,10 @@ spec:
 #>   - The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to kafka-bootstrap:9092.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
-#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.

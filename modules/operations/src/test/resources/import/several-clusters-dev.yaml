@@ -46,11 +46,10 @@ spec:
 #>   - The Service kafka is now headless, and clusterIP cannot be changed in place. Delete the old Service before you apply the bundle, or rename the cluster.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
-#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
 #>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
 #>   - The CPU request of the brokers was not set and is now 500m.

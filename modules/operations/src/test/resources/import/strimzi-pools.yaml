@@ -85,12 +85,12 @@ spec:
 #>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.external.max.connections was unset and is now 6000.
+#>   - listener.name.tls.max.connections was unset and is now 6000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
 #>   - log.retention.hour was set and is now unset (KK3008).
-#>   - max.connections was 2147483647 and is now 6000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - message.max.bytes was 10MB and is now 1048588 (KK0003).
-#>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - unclean.leader.election.enable was true and is now false (KK3014).
 #>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, set spread: preferred.
 #>   - The StorageClass of the controllers was the default class and is now local-path.

@@ -44,11 +44,10 @@ spec:
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - inter.broker.protocol.version was 3.7 and is now 3.9-IV0 (KK3010).
+#>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 3000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
-#>   - producer.id.expiration.ms was 86400000 and is now 3600000.
 #>   - The Kafka version was 3.7.0 and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.
 #>   - The CPU request of the brokers was not set and is now 500m.

@@ -53,11 +53,10 @@ spec:
 #>   - The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
 #> Other differences:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
+#>   - listener.name.plaintext.max.connections was unset and is now 6000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - max.connections was 2147483647 and is now 6000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
-#>   - producer.id.expiration.ms was 86400000 and is now 7200000.
 #>   - zookeeper.connect was zk-cs:2181 and is now unset (KK3010).
 #>   - The Kafka version was unknown and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.

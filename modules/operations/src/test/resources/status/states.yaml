@@ -591,11 +591,10 @@ changes:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
-    max.connections=3000
     max.connections.per.ip=900
-    queued.max.request.bytes=106954752
-    producer.id.expiration.ms=3600000
+    listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
+    log.flush.interval.messages=1
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
 ---
@@ -2242,3 +2241,67 @@ bundle: dedicated
 at: [orders-brokers-0, orders-brokers-1, orders-brokers-2]
 kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
 usage: {orders-brokers-0: newDisk.waiting=1, orders-brokers-1: newDisk.waiting=1, orders-brokers-2: newDisk.waiting=1}
+---
+state: disk that hangs under a broker in the ISR
+usage: {kafka-1: disk.waitMillis=14000 disk.syncMillis=2}
+---
+state: broker that has shut down because its disk hangs
+at: [kafka-1]
+kafka: {state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: |
+  Shutting down because the disk of kafka-1 has not completed a write for 21 s.
+  [2026-12-20 18:42:10,441] INFO [BrokerServer id=1] shutting down (kafka.server.BrokerServer)
+---
+state: broker that keeps exiting because its disk hangs
+at: [kafka-1]
+kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 74, reason: Error}}}
+log: |
+  Shutting down because the disk of kafka-1 has not completed a write for 21 s.
+---
+state: slow disk
+usage: {kafka-1: disk.waitMillis=3000 disk.syncMillis=2400, kafka-2: disk.waitMillis=4000 disk.syncMillis=12}
+---
+state: producers that expire early
+usage: {kafka-0: producerIds.expirationMillis=1350000 producerIds.expirationMillis.clicks=1350000}
+---
+state: listener at its connection limit
+usage: {kafka-0: connections.listener.CLIENT=3000 connections.address.10.42.1.5=700}
+---
+state: timestamps that are ahead of the broker's clock
+at: [kafka-0]
+log: |
+  [2026-12-20 18:44:10,000] ERROR [ReplicaManager broker=0] Error processing append operation on partition loans-0 (kafka.server.ReplicaManager)
+  org.apache.kafka.common.errors.InvalidTimestampException: One or more records have been rejected due to invalid timestamp
+---
+state: timestamps that a broker rejects, whose clock is a year behind
+at: [kafka-0]
+usage: {kafka-0: time=1766256250}
+log: |
+  [2025-12-20 18:44:10,000] ERROR [ReplicaManager broker=0] Error processing append operation on partition loans-0 (kafka.server.ReplicaManager)
+  org.apache.kafka.common.errors.InvalidTimestampException: One or more records have been rejected due to invalid timestamp
+---
+state: healthy an hour after timestamps were rejected
+at: [kafka-0]
+log: |
+  [2026-12-20 17:44:10,000] ERROR [ReplicaManager broker=0] Error processing append operation on partition loans-0 (kafka.server.ReplicaManager)
+  org.apache.kafka.common.errors.InvalidTimestampException: One or more records have been rejected due to invalid timestamp
+---
+state: all disks full
+kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error}}}
+log: "java.io.IOException: No space left on device"
+---
+state: healthy with the pods that a reboot has left behind
+bundle: topics
+changes:
+  Pod/kafka-provision-5d8f7-zold1:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: kafka-provision-5d8f7-zold1, ownerReferences: [{kind: ReplicaSet, name: kafka-provision-5d8f7}]}
+    spec: {nodeName: node-1}
+    status: {phase: Failed, reason: Terminated, message: Pod was terminated in response to imminent node shutdown.}
+  Pod/kafka-provision-5d8f7-zold2:
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: kafka-provision-5d8f7-zold2, ownerReferences: [{kind: ReplicaSet, name: kafka-provision-5d8f7}]}
+    spec: {nodeName: node-1}
+    status: {phase: Succeeded}

@@ -4,6 +4,7 @@ import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.startsWith;
 import static org.mockito.Mockito.verify;
 
@@ -58,11 +59,21 @@ class UpgradeMojoTest extends GitProjectCases {
     }
     assertFalse(run(check).contains(warning));
     MojoExtension.setVariableValueToObject(upgrade, "restartKafka", true);
-    assertContainsAll(run(upgrade), "max.connections.per.ip not set -> 240");
+    assertContainsAll(
+        run(upgrade), "max.connections.per.ip not set -> 600, so further connections");
     assertFalse(run(check).contains("this plugin has"));
     Map<String, String> upgraded = manifests();
     assertContainsAll(run(upgrade), "are up to date");
     assertEquals(upgraded, manifests());
+  }
+
+  @Test
+  void warnsThatDefaults10CanLoseRecords() throws Exception {
+    copyReleasedCase("power-cut");
+
+    run(check);
+
+    verify(check.getLog()).warn(contains("producer.id.expiration.ms can lose or duplicate"));
   }
 
   @Test

@@ -30,10 +30,8 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
-    max.connections=3000
     max.connections.per.ip=900
-    queued.max.request.bytes=106954752
-    producer.id.expiration.ms=3600000
+    listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
@@ -58,10 +56,8 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
-    max.connections=3000
     max.connections.per.ip=900
-    queued.max.request.bytes=106954752
-    producer.id.expiration.ms=3600000
+    listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912
@@ -86,10 +82,8 @@ data:
     transaction.state.log.min.isr=2
     share.coordinator.state.topic.replication.factor=3
     share.coordinator.state.topic.min.isr=2
-    max.connections=3000
     max.connections.per.ip=900
-    queued.max.request.bytes=106954752
-    producer.id.expiration.ms=3600000
+    listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=536870912

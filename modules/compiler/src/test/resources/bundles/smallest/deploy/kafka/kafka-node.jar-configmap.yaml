@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 63cf9044522fed8ca906738e82e7bbab5306757dcf6164bd7fb38dab4b0ec479
+    kafka-k3s/jar-sha256: f84906c7fb79ca355bc06436d66cf6f06274eb5d8a145e44d3720d62eab51266
     kafka-k3s/program-version: "8"
 binaryData:
   node.jar: BASE64

@@ -40,7 +40,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 765bd1b1bbf60cb197ec349394b1413688919dfc0dffa41343387a91cb071226
+        kafka-k3s/config-sha256: c260bed5b9bcd6edc069ba0b556455dce524e487500eb5a06b77822f7ea2ef6b
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
@@ -124,7 +124,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
           args:

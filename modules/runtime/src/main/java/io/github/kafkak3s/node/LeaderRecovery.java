@@ -110,8 +110,7 @@ final class LeaderRecovery {
   private List<PartitionState> findOverduePartitions(List<PartitionState> own) {
     long now = System.nanoTime();
     Map<TopicPartition, Long> since = new HashMap<>();
-    own.stream()
-        .filter(PartitionState::isOffline)
+    PartitionState.offlineAmong(own)
         .forEach(each -> since.put(each.id(), offlineSinceNanos.getOrDefault(each.id(), now)));
     offlineSinceNanos = since;
     return own.stream()
@@ -125,9 +124,7 @@ final class LeaderRecovery {
   static void electOnRequest(
       Elections elections, MetadataResponseData metadata, ElectionRequest request)
       throws IOException, ExecutionException, InterruptedException {
-    elections.electBestRunning(PartitionState.allIn(metadata).stream()
-        .filter(PartitionState::isOffline)
-        .collect(Collectors.toList()));
+    elections.electBestRunning(PartitionState.offlineAmong(PartitionState.allIn(metadata)));
     request.delete();
   }
 }

@@ -91,8 +91,7 @@ final class NewDiskGuard {
     if (lost.isEmpty()) {
       return true;
     }
-    List<PartitionState> offline =
-        lost.stream().filter(PartitionState::isOffline).collect(Collectors.toList());
+    List<PartitionState> offline = PartitionState.offlineAmong(lost);
     if (offline.isEmpty() && lost.stream().anyMatch(each -> each.isInSync(node.nodeId()))) {
       logWait("the controller has removed it from all ISRs");
       return false;

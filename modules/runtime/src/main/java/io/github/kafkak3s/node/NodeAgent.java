@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The entry point of {@code node.jar} as a Java agent in Kafka's JVM. */
 public final class NodeAgent {
@@ -29,13 +31,19 @@ public final class NodeAgent {
       repairQuorumState(node);
       HeapWatchdog.startIfJvmExitsOnOutOfMemory();
     }
-    BooleanSupplier hasOfflinePartitions = ReadinessAgent.start(node, statusFile);
     Map<Integer, String> brokers = readBrokers(properties.resolveSibling(POLICY_FILE));
+    Map<Integer, String> otherBrokers = new TreeMap<>(brokers);
+    if (!brokers.isEmpty()) {
+      otherBrokers.remove(node.nodeId());
+    }
+    UsageReporter usage =
+        new UsageReporter(node, watchDisks(node, otherBrokers).andThen(limitProducerIds()));
+    BooleanSupplier hasOfflinePartitions = ReadinessAgent.start(node, statusFile, usage);
     if (!brokers.isEmpty()) {
       ElectionRequest request = new ElectionRequest(statusFile.getParent());
       // A request that a crash has interrupted may be about another outage.
       request.delete();
-      guardNewDisk(node, brokers, request);
+      guardNewDisk(node, otherBrokers, request);
       BackgroundTask.repeat(
           "leader-recovery",
           LeaderRecovery.PAUSE_MILLIS,
@@ -52,14 +60,36 @@ public final class NodeAgent {
     }
   }
 
+  /** Starts the disk watchdog if it is enabled, and returns its part of the usage report. */
+  private static Consumer<Map<String, Long>> watchDisks(
+      NodeProperties node, Map<Integer, String> otherBrokers) {
+    if (!Boolean.getBoolean("kafka-k3s.diskWatchdog")) {
+      return values -> {};
+    }
+    DiskWatchdog watchdog = new DiskWatchdog(node);
+    String port = Objects.toString(System.getenv("USAGE_PORT"), "");
+    if (!otherBrokers.isEmpty() && port.matches("[0-9]{1,5}")) {
+      watchdog.shutDownOnHang(otherBrokers.values(), Integer.parseInt(port));
+    }
+    return watchdog::report;
+  }
+
+  /** Starts the limit if it is enabled, and returns its part of the usage report. */
+  private static Consumer<Map<String, Long>> limitProducerIds() {
+    if (!Boolean.getBoolean("kafka-k3s.producerIdLimit")) {
+      return values -> {};
+    }
+    ProducerIdLimit limit = new ProducerIdLimit();
+    BackgroundTask.repeat("producer-id-limit", ProducerIdLimit.PAUSE_MILLIS, limit::run);
+    return limit::report;
+  }
+
   private static void guardNewDisk(
-      NodeProperties node, Map<Integer, String> brokers, ElectionRequest request)
+      NodeProperties node, Map<Integer, String> otherBrokers, ElectionRequest request)
       throws ReflectiveOperationException {
     if (new NewDiskMarker(node).blocksStart()) {
-      Map<Integer, String> others = new TreeMap<>(brokers);
-      others.remove(node.nodeId());
       BrokerStartHook.runBeforeRegistration(
-          new NewDiskGuard(node, others, request)::awaitSafeStart);
+          new NewDiskGuard(node, otherBrokers, request)::awaitSafeStart);
     }
   }
 

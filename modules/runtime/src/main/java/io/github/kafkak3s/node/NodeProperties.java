@@ -40,6 +40,12 @@ final class NodeProperties {
     return Integer.parseInt(options.getProperty("node.id").trim());
   }
 
+  /** Returns a numeric property. Kafka itself reports a value that is not a number. */
+  long longValue(String property, long defaultValue) {
+    String text = options.getProperty(property, "").trim();
+    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : defaultValue;
+  }
+
   boolean isBroker() {
     return parseListProperty("process.roles").contains("broker");
   }

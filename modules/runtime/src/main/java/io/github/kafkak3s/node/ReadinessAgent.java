@@ -48,13 +48,13 @@ public final class ReadinessAgent {
   /** Starts the agent. The JVM calls this before Kafka's main method. */
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
-    start(
-        new NodeProperties(Path.of(arguments.substring(0, comma))),
-        Path.of(arguments.substring(comma + 1)));
+    NodeProperties node = new NodeProperties(Path.of(arguments.substring(0, comma)));
+    start(node, Path.of(arguments.substring(comma + 1)), new UsageReporter(node, values -> {}));
   }
 
   /** Starts the agent, and returns a test of whether the broker has offline partitions. */
-  static BooleanSupplier start(NodeProperties node, Path file) throws IOException {
+  static BooleanSupplier start(NodeProperties node, Path file, UsageReporter usage)
+      throws IOException {
     // Clear the status left by the previous run of the container.
     writeStatusFile(file, "");
     BackgroundTask.repeat("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
@@ -71,7 +71,7 @@ public final class ReadinessAgent {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
-    reportUsage(new UsageReporter(node), file.resolveSibling(UsageReporter.FILE_NAME));
+    reportUsage(usage, file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
       BackgroundTask.repeat("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());

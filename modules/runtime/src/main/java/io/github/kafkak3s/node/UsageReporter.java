@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -32,10 +33,17 @@ final class UsageReporter {
   private static final long MIN_PRODUCER_IDS_FOR_TOPICS = 100;
 
   private final NodeProperties node;
+  private final Consumer<Map<String, Long>> watchdogs;
   private volatile Map<String, Long> latest = Map.of();
 
-  UsageReporter(NodeProperties node) {
+  /**
+   * Creates a reporter.
+   *
+   * @param watchdogs adds current values to a report, without ever waiting for a disk
+   */
+  UsageReporter(NodeProperties node, Consumer<Map<String, Long>> watchdogs) {
     this.node = node;
+    this.watchdogs = watchdogs;
   }
 
   /** Measures again, and returns the content of the file. */
@@ -58,6 +66,7 @@ final class UsageReporter {
     if (values.getOrDefault("producerIds", 0L) >= MIN_PRODUCER_IDS_FOR_TOPICS) {
       putLargest(values, "producerIds.topic.", KafkaGauges.producerIdsByTopic());
     }
+    watchdogs.accept(values);
     latest = values;
     return values.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
@@ -66,14 +75,23 @@ final class UsageReporter {
 
   /** Returns the last measurement in the text format of Prometheus. */
   String prometheusText() {
-    return gauge("heap_used_bytes", "heap.used")
-        + gauge("heap_size_bytes", "heap.total")
-        + gauge("disk_used_bytes", "disk.used")
-        + gauge("disk_size_bytes", "disk.total");
+    Map<String, Long> current = new TreeMap<>();
+    watchdogs.accept(current);
+    return gauge("heap_used_bytes", latest.get("heap.used"))
+        + gauge("heap_size_bytes", latest.get("heap.total"))
+        + gauge("disk_used_bytes", latest.get("disk.used"))
+        + gauge("disk_size_bytes", latest.get("disk.total"))
+        + secondsGauge("disk_wait_seconds", current.get("disk.waitMillis"))
+        + secondsGauge("disk_sync_seconds", current.get("disk.syncMillis"))
+        + secondsGauge(
+            "producer_id_expiration_seconds", current.get("producerIds.expirationMillis"));
   }
 
-  private String gauge(String name, String key) {
-    Long value = latest.get(key);
+  private static String secondsGauge(String name, Long millis) {
+    return millis == null ? "" : gauge(name, millis / 1_000.0);
+  }
+
+  private static String gauge(String name, Number value) {
     return value == null
         ? ""
         : String.format("# TYPE kafka_node_%1$s gauge\nkafka_node_%1$s %2$s\n", name, value);

@@ -44,7 +44,8 @@ class UsageReporterTest {
   @Test
   void servesHeapAndDiskAfterAnIncompleteRequest() throws Exception {
     Path config = Files.writeString(directory.resolve("kafka-0.properties"), "log.dirs=missing,.");
-    UsageReporter usage = new UsageReporter(new NodeProperties(config));
+    UsageReporter usage = new UsageReporter(
+        new NodeProperties(config), values -> values.put("disk.waitMillis", 1_500L));
     System.gc();
     assertFalse(usage.measure().contains("producerIds"));
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -58,6 +59,7 @@ class UsageReporterTest {
       endpoint.serveNextRequest();
       String body = response.get().body();
       assertTrue(body.contains("\nkafka_node_heap_used_bytes "), body);
+      assertTrue(body.contains("\nkafka_node_disk_wait_seconds 1.5\n"), body);
       assertTrue(
           body.contains("\nkafka_node_disk_size_bytes " + Path.of(".").toFile().getTotalSpace()),
           body);

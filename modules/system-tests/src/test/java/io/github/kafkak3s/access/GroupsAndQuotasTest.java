@@ -1,6 +1,8 @@
 package io.github.kafkak3s.access;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
@@ -12,13 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -98,16 +104,71 @@ class GroupsAndQuotasTest {
         assertTrue(broker.provision(Set.of(0)).contains("user desk: producer_byte_rate removed"));
 
         project.commit(KAFKA_YAML + "  groups: {worker: {config: {}}}");
-        assertTrue(broker.provision(Set.of(0)).contains("share.auto.offset.reset removed"));
+        String log = broker.provision(Set.of(0));
+        assertTrue(log.contains("share.auto.offset.reset removed"), log);
+        assertTrue(log.indexOf("user <default>:") < log.indexOf("(was 2147483647)"), log);
         desk.awaitBroker();
         assertEquals(
             List.of(),
             admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get().keySet().stream()
                 .filter(entity -> entity.entries().containsKey(ClientQuotaEntity.USER))
                 .toList());
+
+        assertManualRestrictionsOutliveCommits(desk);
+        assertOverriddenClientQuotaIsReported(admin, desk);
       } finally {
         broker.stop();
       }
+    }
+
+    private void assertManualRestrictionsOutliveCommits(ManualChanges desk) throws Exception {
+      desk.deny();
+      desk.setProducerQuota(5_000_000);
+      for (String declared : List.of(
+          KAFKA_YAML + "  defaultQuotas: {producer_byte_rate: 1000000}",
+          withFieldsOfDesk("quotas: {producer_byte_rate: 1000000}"),
+          withFieldsOfDesk("quotas: {producer_byte_rate: 5000000}"),
+          withFieldsOfDesk(
+              "acls: [{type: deny, operations: [all], resource: topic, name: '*'}]"))) {
+        deploy(declared, desk);
+        deploy(KAFKA_YAML, desk);
+
+        String report = deploy(KAFKA_YAML, desk);
+        assertEquals(Optional.of(5_000_000.0), desk.producerQuota(), declared);
+        assertContainsAll(report, "has deny rules that are not declared", "has a tighter quota");
+      }
+    }
+
+    private void assertOverriddenClientQuotaIsReported(Admin admin, ManualChanges desk)
+        throws Exception {
+      String defaults = KAFKA_YAML + "  defaultQuotas: {producer_byte_rate: 100Ki}";
+      String message = "override the tighter quota of client id batch: producer_byte_rate=10240.";
+      Map<String, String> entity = new HashMap<>(Map.of(ClientQuotaEntity.CLIENT_ID, "batch"));
+      throttle(admin, entity);
+      assertContainsAll(deploy(defaults, desk), message);
+
+      entity.put(ClientQuotaEntity.USER, null);
+      throttle(admin, entity);
+      assertFalse(deploy(defaults, desk).contains(message));
+    }
+
+    private static void throttle(Admin admin, Map<String, String> entity) throws Exception {
+      ClientQuotaAlteration.Op quota = new ClientQuotaAlteration.Op("producer_byte_rate", 10_240.0);
+      admin
+          .alterClientQuotas(
+              List.of(new ClientQuotaAlteration(new ClientQuotaEntity(entity), List.of(quota))))
+          .all()
+          .get();
+    }
+
+    private static String withFieldsOfDesk(String fields) {
+      return KAFKA_YAML.replace("{writes: [jobs]}", "{writes: [jobs], " + fields + "}");
+    }
+
+    private String deploy(String kafkaYaml, ManualChanges desk) throws Exception {
+      project.commit(kafkaYaml);
+      desk.awaitBroker();
+      return broker.provision(Set.of(0, 2));
     }
 
     private Properties credentialsOf(String user) throws Exception {

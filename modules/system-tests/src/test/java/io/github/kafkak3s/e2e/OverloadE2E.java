@@ -36,16 +36,8 @@ class OverloadE2E {
 
   private static final Pattern LOAD_RATE = Pattern.compile("\\(([0-9.]+) MB/sec\\)");
 
-  /**
-   * Prepares the last two scenarios: producers expire 20 times as fast, and connections have no
-   * limit.
-   */
-  private static final String CONFIG_OF_LAST_SCENARIOS = """
-      config:
-        producer.id.expiration.ms: 180000
-        producer.id.expiration.check.interval.ms: 30000
-        max.connections: 2147483647
-      """;
+  /** Removes the connection limits, for the last scenario. */
+  private static final String WITHOUT_CONNECTION_LIMITS = "config: {max.connections: 2147483647}";
 
   private static final BackupFixture backups = new BackupFixture(testCluster);
   private static ClientDeployment correctClient;
@@ -63,12 +55,13 @@ class OverloadE2E {
   @Test
   @Order(20)
   void getsLimitsWithOneRollingUpdate() {
-    testCluster.runScenario("defaults 9 to 10", ExpectedRestarts.rolling(), () -> {
-      String plan = testCluster.project().mvn("upgrade", "-Dkafka-k3s.restartKafka");
-      System.out.println(plan);
-      assertContainsAll(plan, "max.connections.per.ip", "producer.id.expiration.ms");
-      testCluster.applyManifests();
-    });
+    testCluster.runScenario(
+        "defaults 9 to the current defaults", ExpectedRestarts.rolling(), () -> {
+          String plan = testCluster.project().mvn("upgrade", "-Dkafka-k3s.restartKafka");
+          System.out.println(plan);
+          assertContainsAll(plan, "max.connections.per.ip", "cannot re-authenticate");
+          testCluster.applyManifests();
+        });
   }
 
   @Test
@@ -81,9 +74,7 @@ class OverloadE2E {
       assertTrue(leaked > 2_690 && leaked <= 2_700, leaked + " connections");
 
       String address = leak.exec("hostname -i").strip();
-      String status = testCluster.project().startMvn("status").awaitExit().output();
-      System.out.println(status);
-      assertContainsAll(status, "Kafka refuses connections from " + address);
+      testCluster.awaitStatus("Kafka refuses connections from " + address);
       leak.delete();
     });
   }
@@ -113,7 +104,7 @@ class OverloadE2E {
           correctClient.exec(START_LOAD);
           Wait.until("the load has run for 20 s", () -> loadRates().getCount() >= 4);
           backups.backUp(BROKERS);
-          testCluster.project().addSpecFields(CONFIG_OF_LAST_SCENARIOS);
+          testCluster.project().addSpecFields(WITHOUT_CONNECTION_LIMITS);
           testCluster.deployEdit("faulty: {partitions: 1}", "faulty: {partitions: 30}");
           testCluster.awaitRollout();
           // This fails if the load has ended early.
@@ -141,6 +132,7 @@ class OverloadE2E {
       });
       assertEquals(660_000, awaitResult(faulty));
       assertTrue(Collections.max(producerIds) < 450_000, producerIds::toString);
+      testCluster.awaitStatus("Kafka forgets the idle producers of topic faulty early");
       faulty.delete();
     });
   }

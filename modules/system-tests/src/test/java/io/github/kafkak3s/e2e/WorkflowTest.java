@@ -28,7 +28,7 @@ class WorkflowTest {
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith("E2E.java"))
           // These classes need tools/lab, because k3d cannot lose unsynced writes.
-          .filter(name -> !name.startsWith("PowerCut"))
+          .filter(name -> !name.startsWith("PowerCut") && !name.startsWith("HungDisk"))
           .map(name -> name.replace(".java", ""))
           .sorted()
           .toList();

@@ -68,9 +68,7 @@ public final class FaultyClient {
   /** The topic that the program writes to. */
   public static final String TOPIC = "faulty";
 
-  /** The rate of new producers, which is 100 a second with time running 20 times as fast. */
-  public static final int PRODUCERS_PER_SECOND = 2_000;
-
+  private static final int PRODUCERS_PER_SECOND = 2_000;
   private static final String RESULT_PREFIX = "served ";
   private static final int LARGE_RECORD_BYTES = 900_000;
   private static final int TIMEOUT_MILLIS = 60_000;

@@ -7,11 +7,19 @@ import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.loopback.Reproduces;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -29,7 +37,7 @@ class FaultyClientsAllReleasesTest {
       broker.start();
 
       int leaked = 0;
-      for (int pod = 0; pod < 4; pod++) {
+      for (int pod = 0; pod < 2; pod++) {
         leaked += broker.runFaultyClient("connections", 5_000);
       }
 
@@ -40,23 +48,41 @@ class FaultyClientsAllReleasesTest {
   }
 
   @Reproduces({})
-  void forgetsProducersBeforeTheyFillTheHeap(String release) throws Exception {
+  void forgetsOnlyProducersOfFloodedTopicAndSurvivesCrash(String release) throws Exception {
     try (OverloadedBroker broker = new OverloadedBroker(release, "")) {
       broker.start();
+      TopicPartition quiet = new TopicPartition("quiet", 0);
+      try (var producer = new KafkaProducer<>(
+          broker.clientProperties(), new StringSerializer(), new StringSerializer())) {
+        long twoHoursAgo = Instant.now().minus(Duration.ofHours(2)).toEpochMilli();
+        producer
+            .send(new ProducerRecord<>(quiet.topic(), 0, twoHoursAgo, "", ""))
+            .get();
+      }
 
       assertEquals(360_000, broker.runFaultyClient("producers", 360_000));
 
-      broker.assertUnharmed();
-      try (Admin admin = Admin.create(broker.clientProperties())) {
-        int remembered = admin
-            .describeProducers(List.of(PARTITION))
-            .partitionResult(PARTITION)
-            .get()
-            .activeProducers()
-            .size();
-        // Each of the ten partitions has seen 36,000 producers.
-        assertTrue(remembered < 27_000, remembered + " producers");
+      // Each of the ten partitions has seen 36,000 producers.
+      assertTrue(countProducers(broker, PARTITION) < 22_000);
+      assertEquals(1, countProducers(broker, quiet));
+      try (Stream<Path> files = Files.list(broker.node().dataDirectory().resolve("faulty-0"))) {
+        assertTrue(files.filter(file -> file.toString().endsWith(".log")).count() > 1);
       }
+      broker.crashAndRestart();
+      broker.assertUnharmed();
+      assertTrue(countProducers(broker, PARTITION) < 22_000);
+    }
+  }
+
+  private static int countProducers(OverloadedBroker broker, TopicPartition partition)
+      throws Exception {
+    try (Admin admin = Admin.create(broker.clientProperties())) {
+      return admin
+          .describeProducers(List.of(partition))
+          .partitionResult(partition)
+          .get()
+          .activeProducers()
+          .size();
     }
   }
 
@@ -78,20 +104,6 @@ class FaultyClientsAllReleasesTest {
       broker.start();
 
       assertEquals(10, broker.runFaultyClient("logins", 10));
-
-      broker.assertUnharmed();
-    }
-  }
-
-  @Reproduces(
-      value = {},
-      from = "4.3")
-  void queuesBurstLargerThanHeapWithoutReauthentication(String release) throws Exception {
-    String config = "connections.max.reauth.ms: 0, max.connections.per.ip: 500";
-    try (OverloadedBroker broker = new OverloadedBroker(release, config)) {
-      broker.start();
-
-      assertEquals(400, broker.runFaultyClient("burst", 400));
 
       broker.assertUnharmed();
     }

@@ -17,7 +17,7 @@ class FaultyClientsTest {
     try (OverloadedBroker broker = new OverloadedBroker(SampleBundles.RELEASE, "")) {
       broker.start();
 
-      assertEquals(240, broker.runFaultyClient("connections", 5_000));
+      assertEquals(600, broker.runFaultyClient("connections", 5_000));
       assertEquals(4_000, broker.runFaultyClient("producers", 4_000));
       assertEquals(500, broker.runFaultyClient("groups", 500));
       assertEquals(2, broker.runFaultyClient("logins", 2));

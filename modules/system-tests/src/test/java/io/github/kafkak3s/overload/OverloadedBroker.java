@@ -29,12 +29,8 @@ final class OverloadedBroker implements AutoCloseable {
 
   /** Kafka's own defaults. */
   private static final String WITHOUT_LIMITS = "max.connections: 2147483647,"
-      + " max.connections.per.ip: 2147483647, producer.id.expiration.ms: 86400000,"
-      + " log.cleaner.dedupe.buffer.size: 134217728, queued.max.request.bytes: -1,"
+      + " max.connections.per.ip: 2147483647, log.cleaner.dedupe.buffer.size: 134217728,"
       + " connection.failed.authentication.delay.ms: 100, connections.max.reauth.ms: 0";
-
-  /** The factor by which the broker's periods are shortened. */
-  private static final int TIME_SCALE = FaultyClient.PRODUCERS_PER_SECOND / 100;
 
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -46,7 +42,7 @@ final class OverloadedBroker implements AutoCloseable {
         tls: {secret: kafka-tls}
         authentication: scram-sha-512
         config: {%s}
-        topics: {correct: {partitions: 1}, faulty: {partitions: 10}}
+        topics: {correct: {partitions: 1}, faulty: {partitions: 10}, quiet: {partitions: 1}}
         users:
           shop: {superUser: true}
           billing: {reads: [faulty], groups: [billing]}
@@ -61,7 +57,10 @@ final class OverloadedBroker implements AutoCloseable {
   /** Prepares the broker, with the given entries of {@code spec.config}. */
   OverloadedBroker(String release, String config) throws Exception {
     kafkaYaml = IS_UNPROTECTED
-        ? KAFKA_YAML.formatted(release, "-XX:-ExitOnOutOfMemoryError", WITHOUT_LIMITS)
+        ? KAFKA_YAML.formatted(
+            release,
+            "-XX:-ExitOnOutOfMemoryError, -Dkafka-k3s.producerIdLimit=false",
+            WITHOUT_LIMITS)
         : KAFKA_YAML.formatted(release, "", config);
     cluster = GeneratedCluster.of(release, kafkaYaml);
   }
@@ -70,7 +69,6 @@ final class OverloadedBroker implements AutoCloseable {
   void start() throws Exception {
     PropertiesLines generated = cluster.generatedConfig("kafka-0");
     String buffer = "log.cleaner.dedupe.buffer.size";
-    String expiration = "producer.id.expiration.ms";
     node()
         .configure(node()
             .options()
@@ -79,9 +77,9 @@ final class OverloadedBroker implements AutoCloseable {
                 "advertised.listeners",
                 generated.get("advertised.listeners").replaceFirst("[^/]+:9095", clientAddress()))
             .with(buffer, generated.get(buffer))
-            .with(expiration, scaled(Long.parseLong(generated.get(expiration))))
-            .with("producer.id.expiration.check.interval.ms", scaled(600_000))
-            .with("log.retention.check.interval.ms", scaled(300_000)));
+            // Syncing each batch would slow the faulty clients down to a harmless rate.
+            .with("log.flush.interval.messages", Long.toString(Long.MAX_VALUE))
+            .with("log.retention.check.interval.ms", "15000"));
     cluster.installCertificate(cluster.clusterCa(), cluster.clusterCa());
     node().format();
     startBroker();
@@ -91,8 +89,10 @@ final class OverloadedBroker implements AutoCloseable {
     correctClient = new CorrectClient(clientProperties());
   }
 
-  private static String scaled(long millis) {
-    return Long.toString(millis / TIME_SCALE);
+  /** Kills the broker, so that its next start has to recover the logs. */
+  void crashAndRestart() throws Exception {
+    node().kill();
+    startBroker();
   }
 
   private void startBroker() throws Exception {
@@ -102,7 +102,7 @@ final class OverloadedBroker implements AutoCloseable {
     GeneratedCluster.awaitReady(node().start("@" + options));
   }
 
-  private BareNode node() {
+  BareNode node() {
     return cluster.node("kafka-0");
   }
 

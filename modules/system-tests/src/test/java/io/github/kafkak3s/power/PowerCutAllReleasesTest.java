@@ -1,5 +1,8 @@
 package io.github.kafkak3s.power;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
+
+import io.github.kafkak3s.loopback.LoopbackKubectl;
 import io.github.kafkak3s.loopback.Reproduces;
 import org.junit.jupiter.api.Tag;
 
@@ -47,6 +50,9 @@ class PowerCutAllReleasesTest {
     String spec = PowerCutCases.DEDICATED + "config: {log.flush.interval.messages: 1000000}";
     try (PoweredCluster cluster = PoweredCluster.start(release, spec)) {
       PowerCutCases.lastLeaderStaysOffWithoutSyncing(cluster);
+
+      LoopbackKubectl.assumeToolsAvailable(release);
+      assertContainsAll(cluster.followRunbook("find-hanging"), "ProducerId");
     }
   }
 }

@@ -182,6 +182,13 @@ final class PoweredCluster implements AutoCloseable {
     Polling.until(() -> client.partitions(TOPIC), all -> all.stream().allMatch(condition));
   }
 
+  /**
+   * Runs the block of the page "After a power cut" that has the given text, and returns its output.
+   */
+  String followRunbook(String text) throws IOException, InterruptedException {
+    return cluster.kubectl().run(cluster.runbook("docs/power-cut.md", "kafka-0").findBlock(text));
+  }
+
   /** Runs the command that {@code status} prints for partitions that stay offline. */
   void requestElections(String pod) throws IOException {
     Files.createFile(node(pod).directory().resolve("elect-leaders"));

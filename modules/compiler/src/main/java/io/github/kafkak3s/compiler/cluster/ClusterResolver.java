@@ -21,6 +21,7 @@ import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
@@ -137,6 +138,10 @@ public final class ClusterResolver {
         new GroupResolver(catalogue, resolved, findings).resolve(spec),
         security);
     checkPassThroughFields(cluster);
+    if (security.isPresent() && !cluster.brokers().isEmpty()) {
+      BrokerConfig broker = new BrokerConfig(cluster.brokers().get(0).options(), catalogue);
+      new QuotaChecks(cluster, broker, findings).check(security.get());
+    }
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);
     if (spec.value(KafkaSpec.RESTARTER)

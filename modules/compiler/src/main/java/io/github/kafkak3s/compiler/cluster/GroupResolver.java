@@ -7,7 +7,10 @@ import io.github.kafkak3s.compiler.spec.GroupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
 import java.util.List;
@@ -16,6 +19,9 @@ import java.util.TreeMap;
 
 /** Resolves the declared groups, and reports settings that the brokers would reject. */
 record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findings) {
+  private static final String ASSIGNOR = "streams.assignor.name";
+  private static final String ASSIGNORS = "group.streams.assignors";
+
   /** Returns the config overrides of each group, sorted by name. */
   Map<String, Map<String, String>> resolve(KafkaSpec spec) {
     Map<String, Located<GroupSpec>> declared = spec.value(KafkaSpec.GROUPS);
@@ -36,6 +42,9 @@ record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findi
         checkBound("min", property, value, options.get(property));
         checkBound("max", property, value, options.get(property));
       });
+      if (config.containsKey(ASSIGNOR)) {
+        checkAssignor(config.get(ASSIGNOR), options.get(ASSIGNOR));
+      }
       groups.put(name, config);
     });
     return groups;
@@ -64,6 +73,24 @@ record GroupResolver(OptionCatalogue catalogue, List<Pool> pools, Findings findi
             "Kafka would reject %s=%s, because the cluster has %s=%s"
                 .formatted(property, value, bound, limit),
             "set it to %s, or change %s in spec.config".formatted(limit, bound)));
+  }
+
+  /** Skips brokers that load an assignor by class, because only that class knows its name. */
+  private void checkAssignor(String name, Option option) {
+    if (catalogue.findBrokerProperty(ASSIGNORS).isEmpty()) {
+      return;
+    }
+    Pool.nodesOf(pools).stream()
+        .map(node -> node.options().getOrDefault(ASSIGNORS, catalogue.defaultOf(ASSIGNORS)))
+        .filter(known -> !known.contains(".") && !CommaList.split(known).contains(name))
+        .findFirst()
+        .ifPresent(known -> findings.add(new Finding(
+            UNKNOWN_OPTION,
+            Severity.WARNING,
+            option.location(),
+            "Kafka would reject %s=%s and the group's other changes, because the cluster has %s=%s"
+                .formatted(ASSIGNOR, name, ASSIGNORS, known),
+            "set it to one of those assignors, or remove it")));
   }
 
   private static boolean isNumber(String text) {

@@ -258,8 +258,10 @@ record PoolResolver(
       return Map.of();
     }
     BrokerConfig declared = new BrokerConfig(config, catalogue);
-    return new ClientLimits(resources.heapMebibytes(), listeners, acceptsTokens(), declared)
-        .properties();
+    ClientLimits limits = new ClientLimits(resources.heapMebibytes(), listeners, declared);
+    return versions.has(Feature.LISTENER_LIMITS)
+        ? limits.properties()
+        : new Defaults10Limits(limits, acceptsTokens()).properties();
   }
 
   private boolean acceptsTokens() {
@@ -272,6 +274,12 @@ record PoolResolver(
       // Kafka catches the error, and would keep running without the threads that it has hit.
       options.add("-XX:+ExitOnOutOfMemoryError");
       options.add("-Dkafka-k3s.recovery=true");
+    }
+    if (versions.has(Feature.DISK_WATCHDOG)) {
+      options.add("-Dkafka-k3s.diskWatchdog=true");
+    }
+    if (versions.has(Feature.PRODUCER_ID_LIMIT) && pool.roles().contains(Role.BROKER)) {
+      options.add("-Dkafka-k3s.producerIdLimit=true");
     }
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());

@@ -130,7 +130,8 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
       KafkaNode was = before.nodes().get(now.podName());
       List<Detail> details = new ArrayList<>(Detail.between(imageOf(was), imageOf(now)));
       for (Detail detail : Detail.between(configOf(was), configOf(now))) {
-        details.add(showsValues(detail, now) ? detail : detail.withoutValues());
+        details.add(
+            showsValues(detail, now) ? LimitEffects.describe(detail) : detail.withoutValues());
       }
       details.forEach(detail -> byDescription.putIfAbsent(detail.description(), detail));
     }
@@ -158,7 +159,7 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
     return isShort
         && node.declaredConfig()
             .catalogue()
-            .findBrokerProperty(detail.property())
+            .findBrokerProperty(LimitEffects.withoutListenerPrefix(detail.property()))
             .filter(option -> !option.isPassword())
             .isPresent();
   }

@@ -4,7 +4,6 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
@@ -49,10 +48,6 @@ final class ConfigChecksum {
       for (Map.Entry<String, Object> entry : content.entrySet()) {
         checksum.add(entry.getKey()).add(String.valueOf(entry.getValue()));
       }
-    }
-    if (cluster.has(Feature.NEW_DISK_GUARD)) {
-      // Only a restart loads the guard, and the pod template may have no other change.
-      checksum.add(Feature.NEW_DISK_GUARD.name());
     }
     return checksum.toHexAndReset();
   }

@@ -46,6 +46,7 @@ public final class MonitoringRenderer {
         readTemplate("alerts.yaml")
             + readTemplate("certificate-alert.yaml")
             + (UsagePort.isScraped(cluster) ? readTemplate("usage-alerts.yaml") : "")
+            + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
             + provisionerAlerts(cluster),
         cluster));
     return GenericObject.createCustomResource(

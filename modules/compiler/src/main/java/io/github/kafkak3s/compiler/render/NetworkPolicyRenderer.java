@@ -16,6 +16,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.spec.NetworkPolicySpec.Client;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +40,10 @@ public final class NetworkPolicyRenderer {
     List<NetworkPolicyIngressRule> rules = new ArrayList<>();
     List<NetworkPolicyPort> ofNodes = listenerPortsFor(cluster, Listener.Purpose.BROKERS);
     ofNodes.addAll(listenerPortsFor(cluster, Listener.Purpose.CONTROLLERS));
+    if (cluster.has(Feature.DISK_WATCHDOG)) {
+      // A broker whose disk hangs checks the disks of the other brokers.
+      ofNodes.add(tcpPort(UsagePort.of(cluster).orElseThrow()));
+    }
     rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(nodes)), ofNodes));
     if (cluster.needsProvisioner()) {
       LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISIONER_LABEL);

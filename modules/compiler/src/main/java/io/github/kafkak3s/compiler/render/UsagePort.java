@@ -10,7 +10,8 @@ import java.util.Set;
 
 /**
  * The port on which the agent in each Kafka pod serves heap and disk metrics. Every pod has it, so
- * that enabling metrics restarts no pod. The NetworkPolicy opens it only for a PodMonitor.
+ * that enabling metrics restarts no pod. The NetworkPolicy opens it to the Kafka pods, and for a
+ * PodMonitor.
  */
 final class UsagePort {
   static final String NAME = "kafka-k3s-usage";

@@ -4,6 +4,8 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.compiler.version.Upgrades;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -83,10 +85,19 @@ public record OutdatedParts(Cluster cluster) {
             && nodes > 1
             && !cluster.hasRestarter()
             && !cluster.isScaledUp();
-      case NEW_DISK_GUARD -> cluster.brokers().size() > 1;
+      case NEW_DISK_GUARD, DISK_WATCHDOG -> cluster.brokers().size() > 1;
+      case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
+      case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
       case CERTIFICATE_RELOAD -> cluster.security().isPresent();
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
       default -> true;
     };
+  }
+
+  private boolean expiresProducersEarly() {
+    return cluster.brokers().stream()
+        .map(node -> node.options().getOrDefault("producer.id.expiration.ms", ""))
+        .flatMap(millis -> KafkaNodeConfig.parseLong(millis).stream())
+        .anyMatch(millis -> millis < Duration.ofDays(1).toMillis());
   }
 }

@@ -75,8 +75,7 @@ public enum Feature {
               "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.")),
   CLIENT_LIMITS(
       pods(Level.OVERLOAD_PROTECTION)
-          .effect(
-              "Brokers limit client connections and forget idle producers sooner (docs/faulty-clients.md).")
+          .effect("Brokers limit client connections and idle producers (docs/faulty-clients.md).")
           .fixes(
               "One application that leaks connections or producers can fill the heaps of all brokers.")),
   RESERVED_TOKEN_NAMES(pods(Level.OVERLOAD_PROTECTION)
@@ -96,6 +95,21 @@ public enum Feature {
           "A power cut no longer damages the files of a new pod. It loses the last 30 seconds of records unless spec.config has log.flush.interval.messages: 1 (docs/power-cut.md).")
       .fixes("A pod may not start after a power cut in its first 30 seconds.")),
   SYNC_BEFORE_ACKNOWLEDGING(newClusters(Level.DISK_FAILURES)),
+  DISK_WATCHDOG(pods(Level.DISK_FAILURES)
+      .effect("A broker whose disk hangs gives up its partitions, and restarts.")
+      .fixes("A broker whose disk hangs stays the leader of partitions that accept no writes.")),
+  PRODUCER_ID_LIMIT(
+      pods(Level.DISK_FAILURES)
+          .protects(Concern.RECORDS)
+          .effect(
+              "Idle producers are forgotten early only in a topic whose producer ids threaten the heap. A retry there can then duplicate or lose a record.")
+          .fixes(
+              "The short producer.id.expiration.ms can lose or duplicate a record of an idle or lagging producer.")),
+  LISTENER_LIMITS(
+      pods(Level.DISK_FAILURES)
+          .effect("A full listener or a stalled upload does not affect the other listeners.")
+          .fixes(
+              "At max.connections, brokers disconnect working clients, and stalled uploads can stop replication.")),
 
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(

@@ -1,7 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,12 +24,18 @@ class UsageMetricsTest {
     return PatchApplierTest.treeOfFile(Renderer.render(cluster, List.of(), new Findings()), file);
   }
 
+  private static long countRulesWithUsagePort(String metrics) {
+    String policy = render(metrics, "kafka-networkpolicy.yaml").toString();
+    return Pattern.compile("9309").matcher(policy).results().count();
+  }
+
   @Test
   void alertsOpenAndScrapeThePortWithoutRestartingKafka() {
     assertEquals(
         render("{}", "kafka-statefulset.yaml"), render("{alerts: true}", "kafka-statefulset.yaml"));
-    assertFalse(render("{}", "kafka-networkpolicy.yaml").toString().contains("9309"));
-    assertTrue(render("{alerts: true}", "kafka-networkpolicy.yaml").toString().contains("9309"));
+    // One rule always opens the port to the Kafka pods.
+    assertEquals(1, countRulesWithUsagePort("{}"));
+    assertEquals(2, countRulesWithUsagePort("{alerts: true}"));
     assertEquals(
         UsagePort.NAME,
         Trees.valueAt(

@@ -14,6 +14,7 @@ public final class CompilerRules {
   public static final Rule INVALID_OPTION_VALUE = ruleAtMaxSeverity("KK3009");
   public static final Rule REMOVED_OPTION = ruleAtMaxSeverity("KK3010");
   public static final Rule MISPLACED_PROPERTY = ruleAtMaxSeverity("KK3011");
+  public static final Rule SIZE_CHAIN = ruleAtMaxSeverity("KK3017");
   public static final Rule NO_SPARE_REPLICA_FOR_WRITES = ruleAtMaxSeverity("KK3501");
   public static final Rule MIN_ISR_ABOVE_FACTOR = ruleAtMaxSeverity("KK3502");
   public static final Rule UNBOUNDED_RETENTION = ruleAtMaxSeverity("KK6002");

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.git;
 
 /**
- * The revision that a build takes for deployed.
+ * The revision that a build treats as deployed.
  *
  * @param revision the Git revision; for {@link Kind#FIRST_PUSH}, a description
  */

@@ -207,6 +207,7 @@ class DataSafetyTest {
         Shutdown broker because all log dirs in DIR have failed
         AccessDeniedException
         Too many open files
+        Shutting down because the disk of dev-0 has not completed a write for 21 s.
         Invalid cluster.id in: DIR/meta.properties. Expected a, but read b
         INCONSISTENT_CLUSTER_ID
         ReplicaKey(id=1, directoryId=a) doesn't match the local key (OptionalInt[1], b)

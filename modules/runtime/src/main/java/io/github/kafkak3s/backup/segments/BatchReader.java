@@ -90,7 +90,11 @@ public final class BatchReader implements Closeable {
       throw damagedSegmentException("is damaged, or has the message format of Kafka before 0.11,");
     }
     size = LEADER_EPOCH_POSITION + batch.getInt(LENGTH_POSITION);
-    requireIntact(batch.get(MAGIC_POSITION) == 2 && size >= HEADER_SIZE && size <= MAX_BATCH_SIZE);
+    requireIntact(batch.get(MAGIC_POSITION) == 2 && size >= HEADER_SIZE);
+    if (size > MAX_BATCH_SIZE && size <= Files.size(file)) {
+      throw damagedSegmentException("has a batch above the supported 100 MiB, or is damaged,");
+    }
+    requireIntact(size <= MAX_BATCH_SIZE);
     if (size > batch.capacity()) {
       batch = ByteBuffer.wrap(Arrays.copyOf(batch.array(), size));
     }

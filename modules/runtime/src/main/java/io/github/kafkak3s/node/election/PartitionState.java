@@ -2,6 +2,7 @@ package io.github.kafkak3s.node.election;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -23,6 +24,10 @@ public final class PartitionState {
       topic.partitions().forEach(each -> partitions.add(new PartitionState(topic.name(), each)));
     }
     return partitions;
+  }
+
+  public static List<PartitionState> offlineAmong(List<PartitionState> partitions) {
+    return partitions.stream().filter(PartitionState::isOffline).collect(Collectors.toList());
   }
 
   public TopicPartition id() {

@@ -11,6 +11,8 @@ public enum Fact {
   USER("user"),
   /** A deny rule or a quota that a commit has declared, and that a later commit may lift. */
   DECLARED_RESTRICTION("restriction"),
+  /** A manual quota that a declared quota has replaced. The subject is the user and the key. */
+  REPLACED_QUOTA("replaced"),
   /** A fingerprint of the Secret that was last applied to a user. */
   PASSWORD("password"),
   /** The receipt for a request to keep fewer records. The subject is the id of the request. */

@@ -74,6 +74,11 @@ public final class Memory {
     latestVersion = version;
   }
 
+  /** Returns whether a client id belongs to an entry, and not to a client. */
+  public static boolean isEntry(String clientId) {
+    return clientId.startsWith(PREFIX);
+  }
+
   public Optional<String> get(Fact fact, String subject) {
     return Optional.ofNullable(entries.get(key(fact, subject)))
         .map(value -> URLDecoder.decode(value, UTF_8));
@@ -149,7 +154,7 @@ public final class Memory {
     admin.describeClientQuotas(clientIds).entities().get().forEach((entity, quotas) -> {
       // The default quota for all client ids has no name.
       String id = entity.entries().get(CLIENT_ID);
-      if (id != null && id.startsWith(PREFIX) && quotas.containsKey(QUOTA) && isDecodable(id)) {
+      if (id != null && isEntry(id) && quotas.containsKey(QUOTA) && isDecodable(id)) {
         versions.put(id, quotas.get(QUOTA));
       }
     });

@@ -32,6 +32,10 @@ final class QuotaChanges {
   /** The name of the default user in Kafka's tools. In the Admin API, it has no name. */
   static final String DEFAULT_USER = "<default>";
 
+  /** The quotas that a user can have. */
+  static final List<String> KEYS = List.of(
+      "producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate");
+
   private final Admin admin;
   private final ChangeSet changes;
   private final DeclaredUsers users;
@@ -40,6 +44,9 @@ final class QuotaChanges {
   private final Set<String> programs = new TreeSet<>();
   private final Map<String, Map<String, Double>> declared = new TreeMap<>();
   private final Map<String, Map<String, Double>> quotas = new TreeMap<>();
+
+  /** The manual quotas that apply again, because Git no longer declares a tighter quota. */
+  private final Map<String, Map<String, Double>> restored = new TreeMap<>();
 
   QuotaChanges(
       Admin admin, ChangeSet changes, DesiredState state, DeclaredUsers users, UserMemory memory)
@@ -78,14 +85,58 @@ final class QuotaChanges {
     return names;
   }
 
+  /** Returns whether the quotas of a user only exempt it from the default quotas. */
+  boolean isExemption(String name) {
+    return quotas.get(name).values().stream().allMatch(value -> value == Integer.MAX_VALUE);
+  }
+
+  /**
+   * Remembers the manual quotas that a newly declared quota replaces, and selects those that a
+   * revert brings back. Call this before the declared restrictions are recorded.
+   */
+  void trackReplacedQuotas() {
+    declared.keySet().stream().filter(name -> !programs.contains(name)).forEach(name -> {
+      quotas.getOrDefault(name, Map.of()).entrySet().stream()
+          .filter(live -> isAboutToBeReplaced(name, live))
+          .forEach(
+              live -> memory.recordReplacedQuota(name, live.getKey(), format(live.getValue())));
+      memory.replacedQuotas(name).forEach((key, value) -> restoreIfDue(name, key, value));
+    });
+  }
+
+  private boolean isAboutToBeReplaced(String name, Map.Entry<String, Double> live) {
+    String key = live.getKey();
+    double limit = limitOf(name, key);
+    String owner = declared.get(name).containsKey(key) ? name : DEFAULT_USER;
+    return live.getValue() >= limit
+        && !memory.wasDeclared(restriction(name, live))
+        && memory.isNewlyDeclared(restriction(owner, Map.entry(key, limit)));
+  }
+
+  private void restoreIfDue(String name, String key, double value) {
+    if (value >= limitOf(name, key)) {
+      return;
+    }
+    Double live = quotas.getOrDefault(name, Map.of()).get(key);
+    if (live == null || memory.wasDeclared(restriction(name, Map.entry(key, live)))) {
+      restored.computeIfAbsent(name, any -> new TreeMap<>()).put(key, value);
+    } else {
+      memory.forgetReplacedQuota(name, key);
+    }
+  }
+
+  /** Returns the declared quota of a user, or else the default quota. */
+  private double limitOf(String name, String key) {
+    return declared
+        .getOrDefault(name, Map.of())
+        .getOrDefault(key, defaults.getOrDefault(key, Double.POSITIVE_INFINITY));
+  }
+
   /** Compares the default quotas, and the quotas that exempt the bundle's programs from them. */
-  void compareDefaults() {
+  void compareDefaults() throws ExecutionException, InterruptedException {
     Set<String> exempt = new TreeSet<>(programs);
     // The state no longer names the programs once the last default quota is removed.
-    quotas.keySet().stream()
-        .filter(name -> !users.isRevoked(name)
-            && quotas.get(name).values().stream().allMatch(value -> value == Integer.MAX_VALUE))
-        .forEach(exempt::add);
+    quotas.keySet().stream().filter(this::isExemption).forEach(exempt::add);
     exempt.removeIf(name -> users.isPresent(name) || name.equals(DEFAULT_USER));
     exempt.stream().filter(programs::contains).forEach(this::tighten);
     tighten(DEFAULT_USER);
@@ -93,6 +144,7 @@ final class QuotaChanges {
     exempt.forEach(this::relax);
     if (!defaults.isEmpty()) {
       reportManualQuotas(DEFAULT_USER);
+      ClientIdQuotas.reportOverridden(admin, defaults, changes);
     }
   }
 
@@ -122,7 +174,7 @@ final class QuotaChanges {
 
   /** Sets the declared quotas, except that tighter live quotas stay. */
   void tighten(String name) {
-    Set<String> selected = new TreeSet<>(declaredFor(name).keySet());
+    Set<String> selected = new TreeSet<>(targetOf(name).keySet());
     selected.addAll(defaults.keySet());
     selected.removeAll(tighterQuotas(name).keySet());
     change(Stage.SET, name, selected);
@@ -143,9 +195,7 @@ final class QuotaChanges {
     manual.forEach((quota, value) -> {
       values.add(quota + "=" + format(value));
       commands.add(ToolCommands.resetQuota(
-          name,
-          quota,
-          Optional.ofNullable(declaredFor(name).get(quota)).map(QuotaChanges::format)));
+          name, quota, Optional.ofNullable(targetOf(name).get(quota)).map(QuotaChanges::format)));
     });
     if (!values.isEmpty()) {
       Subject user = users.subjectOf(name);
@@ -158,14 +208,17 @@ final class QuotaChanges {
     }
   }
 
-  private Map<String, Double> declaredFor(String name) {
-    return declared.getOrDefault(name, Map.of());
+  /** Returns the quotas that a user should have. */
+  private Map<String, Double> targetOf(String name) {
+    Map<String, Double> target = new TreeMap<>(declared.getOrDefault(name, Map.of()));
+    target.putAll(restored.getOrDefault(name, Map.of()));
+    return target;
   }
 
   private Map<String, Double> tighterQuotas(String name) {
     Map<String, Double> tighter = new TreeMap<>(quotas.getOrDefault(name, Map.of()));
     Map<String, Double> limits = new TreeMap<>(defaults);
-    limits.putAll(declaredFor(name));
+    limits.putAll(targetOf(name));
     tighter
         .entrySet()
         .removeIf(live ->
@@ -179,7 +232,7 @@ final class QuotaChanges {
     List<String> differences = new ArrayList<>();
     for (String quota : selected) {
       String previous = actual.containsKey(quota) ? " (was " + format(actual.get(quota)) + ")" : "";
-      Double value = declaredFor(name).get(quota);
+      Double value = targetOf(name).get(quota);
       if (Objects.equals(value, actual.get(quota))) {
         continue;
       }
@@ -206,7 +259,7 @@ final class QuotaChanges {
   }
 
   /** Formats a number without an exponent and without a trailing ".0". */
-  private static String format(double value) {
+  static String format(double value) {
     return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
   }
 }

@@ -59,6 +59,12 @@ final class ToolCommands {
             .orElse(" --delete-config " + quota);
   }
 
+  /** Returns the command that limits a client id whatever its user, despite default quotas. */
+  static String limitClientIdOfEveryUser(String clientId, String quotas) {
+    return "kafka-configs --alter --entity-type users --entity-default --entity-type clients"
+        + " --entity-name " + quote(clientId) + " --add-config " + quotas;
+  }
+
   private static String quote(String argument) {
     return argument.matches("[\\w.:=@-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }

@@ -65,6 +65,7 @@ public final class UserChanges {
 
   /** Adds the changes that take access away. The memory should be saved before they are applied. */
   public void addRevocations() {
+    quotas.trackReplacedQuotas();
     memory.recordRestrictions(
         Stream.concat(acls.declaredRestrictions(), quotas.declaredRestrictions()),
         Stream.concat(acls.liveRestrictions(), quotas.liveRestrictions()));
@@ -73,10 +74,13 @@ public final class UserChanges {
     if (!acls.allowsEveryone()) {
       // A revoked user has no access left that its deny rules or quotas could restrict.
       acls.liftDenyRules(users::isRevoked);
-      quotas.usersWithQuotas().stream().filter(users::isRevoked).forEach(name -> {
-        quotas.tighten(name);
-        quotas.relax(name);
-      });
+      for (String name : quotas.usersWithQuotas()) {
+        // The programs keep their exemption until the default quotas are gone.
+        if (users.isRevoked(name) && !quotas.isExemption(name)) {
+          quotas.tighten(name);
+          quotas.relax(name);
+        }
+      }
     }
   }
 
@@ -105,7 +109,7 @@ public final class UserChanges {
    * @param obstacle the reason why a rebuilt cluster must not get its users yet
    */
   public void grant(Optional<Passwords> passwords, Optional<Unapplied> obstacle, Log log)
-      throws InterruptedException {
+      throws ExecutionException, InterruptedException {
     List<Item> admitted = admittedUsers(obstacle);
     Set<String> names = admitted.stream()
         .map(users::kafkaNameOf)

@@ -8,8 +8,11 @@ import io.github.kafkak3s.program.memory.Memory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
@@ -28,6 +31,7 @@ final class UserMemory {
 
   private static final String SEPARATOR = "_";
   private static final String USERS = "users";
+  private static final String RESTRICTIONS = "restrictions";
 
   private final Memory memory;
   private final boolean hasUsers;
@@ -75,11 +79,45 @@ final class UserMemory {
   }
 
   /**
-   * Records the declared restrictions. Earlier restrictions are forgotten once Kafka lacks them.
+   * Returns whether a restriction that is declared now was not declared in the previous pass. It is
+   * false if the memory is too new to know.
+   */
+  boolean isNewlyDeclared(String restriction) {
+    return memory.get(Fact.KNOWN, RESTRICTIONS).isPresent() && !wasDeclared(restriction);
+  }
+
+  /**
+   * Records the declared restrictions, except those that were set by hand before Git declared them.
+   * Earlier restrictions are forgotten once Kafka lacks them.
    */
   void recordRestrictions(Stream<String> declared, Stream<String> live) {
-    memory.retain(Fact.DECLARED_RESTRICTION, live.collect(Collectors.toSet()));
-    declared.forEach(restriction -> memory.put(Fact.DECLARED_RESTRICTION, restriction, ""));
+    Set<String> existing = live.collect(Collectors.toSet());
+    List<String> fromGit = declared
+        .filter(restriction -> !existing.contains(restriction) || !isNewlyDeclared(restriction))
+        .collect(Collectors.toList());
+    memory.retain(Fact.DECLARED_RESTRICTION, existing);
+    fromGit.forEach(restriction -> memory.put(Fact.DECLARED_RESTRICTION, restriction, ""));
+    memory.put(Fact.KNOWN, RESTRICTIONS, "");
+  }
+
+  /** Returns the manual quotas of a user that declared quotas have replaced, by key. */
+  Map<String, Double> replacedQuotas(String user) {
+    Map<String, Double> quotas = new TreeMap<>();
+    for (String key : QuotaChanges.KEYS) {
+      memory
+          .get(Fact.REPLACED_QUOTA, user + " " + key)
+          .filter(value -> value.matches("[0-9]+(\\.[0-9]+)?"))
+          .ifPresent(value -> quotas.put(key, Double.valueOf(value)));
+    }
+    return quotas;
+  }
+
+  void recordReplacedQuota(String user, String key, String value) {
+    memory.put(Fact.REPLACED_QUOTA, user + " " + key, value);
+  }
+
+  void forgetReplacedQuota(String user, String key) {
+    memory.remove(Fact.REPLACED_QUOTA, user + " " + key);
   }
 
   boolean hasSecretChanged(String user, String fingerprint) {

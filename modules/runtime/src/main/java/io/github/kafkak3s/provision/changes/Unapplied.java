@@ -36,6 +36,7 @@ public final class Unapplied {
     MANUAL_DENY(State.HELD),
     MANUAL_QUOTA(State.HELD),
     MANUAL_PASSWORD(State.HELD),
+    OVERRIDDEN_QUOTA(State.HELD),
     PASSWORD_LOST(State.FAILED),
     REPEATED_CORRECTION(State.FAILED),
     SUPERSEDED(State.FAILED),

@@ -35,10 +35,11 @@ class FullDisksAllReleasesTest {
         version: %s
         nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
         config:
-          log.segment.bytes: 2097152
+          log.segment.bytes: %s
           log.retention.check.interval.ms: 1000
           log.segment.delete.delay.ms: 0
       """;
+  private static final int DISK_MEBIBYTES = 48;
   private static final int RECORDS = 100;
 
   /**
@@ -51,14 +52,24 @@ class FullDisksAllReleasesTest {
 
   @Reproduces("KK6002")
   void warnsFirstAndRecoversByTheRunbook(String release) throws Exception {
+    fillAndRecover(release, 2 << 20);
+  }
+
+  @Reproduces({})
+  void recoversWhenPartitionHasOneSegment(String release) throws Exception {
+    fillAndRecover(release, 1 << 30);
+  }
+
+  private void fillAndRecover(String release, int segmentBytes) throws Exception {
     LoopbackKubectl.assumeToolsAvailable(release);
-    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
+    try (GeneratedCluster cluster =
+            GeneratedCluster.of(release, KAFKA_YAML.formatted(release, segmentBytes));
         Tmpfs disks = new Tmpfs()) {
       for (String pod : cluster.nodesByPodName().keySet()) {
-        disks.mount(cluster.volumeDirectory(pod), 48);
+        disks.mount(cluster.volumeDirectory(pod), DISK_MEBIBYTES);
       }
       fillDisks(cluster);
-      followRunbook(cluster, cluster.kubectl());
+      followRunbook(cluster, cluster.kubectl(), segmentBytes < DISK_MEBIBYTES << 20);
     }
   }
 
@@ -97,8 +108,8 @@ class FullDisksAllReleasesTest {
     }
   }
 
-  private static void followRunbook(GeneratedCluster cluster, LoopbackKubectl shell)
-      throws Exception {
+  private static void followRunbook(
+      GeneratedCluster cluster, LoopbackKubectl shell, boolean hasClosedSegments) throws Exception {
     Runbook page = cluster.runbook("docs/replace-a-disk.md", "kafka-2");
     Collection<BareNode> nodes = cluster.nodesByPodName().values();
     for (BareNode node : nodes) {
@@ -114,11 +125,15 @@ class FullDisksAllReleasesTest {
     Polling.until(
         () -> client.partitions("orders").get(0),
         partition -> partition.inSync().size() == 3);
+    // Reading verifies the remaining batches.
+    assertEquals(RECORDS, client.consume("orders", "survivors", RECORDS));
     shell.run(page.findBlock("retention.bytes=", "1073741824", "4194304"));
+    // Retention keeps a segment whose removal would leave less than the limit.
+    long freeBytes = hasClosedSegments ? 35_000_000 : 20_000_000;
     Polling.until(
-        "retention has freed the disks",
+        "the disks have room",
         () -> nodes.stream()
-            .allMatch(node -> node.dataDirectory().toFile().getUsableSpace() > 35_000_000));
+            .allMatch(node -> node.dataDirectory().toFile().getUsableSpace() > freeBytes));
     assertEquals(RECORDS, client.produce("orders", RECORDS));
     assertEquals(RECORDS, client.consume(OTHER_TOPIC, "readers", RECORDS));
   }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.importer.comparison;
 import io.github.kafkak3s.compiler.cluster.ComputedOptions;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.core.kafka.KafkaOption;
+import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.NodeFacts;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ final class SettingComparison {
       String old = valuesOf(name, before);
       String imported = valuesOf(name, after);
       if (!old.equals(imported)) {
-        Optional<KafkaOption> option = after.get(0).settings().catalogue().findBrokerProperty(name);
+        Optional<KafkaOption> option =
+            after.get(0).settings().catalogue().findBrokerProperty(withoutListenerOfLimit(name));
         // Kafka cannot create an internal topic with more replicas than brokers, so lowering such a
         // value loses nothing.
         boolean wasUnusable = REPLICATION.matcher(name).matches()
@@ -73,9 +75,18 @@ final class SettingComparison {
   private static Set<String> namesSetOn(List<NodeFacts> nodes) {
     Set<String> names = new TreeSet<>();
     nodes.forEach(node -> names.addAll(node.settings().values().keySet()));
-    names.removeIf(name -> ComputedOptions.controllingFieldOf(name).isPresent());
+    names.removeIf(
+        name -> ComputedOptions.controllingFieldOf(withoutListenerOfLimit(name)).isPresent());
     names.removeAll(SecurityOptions.certificateProperties().keySet());
     return names;
+  }
+
+  /** A listener's connection limit is a setting, unlike the listener's other properties. */
+  private static String withoutListenerOfLimit(String name) {
+    return ListenerOption.parse(name)
+        .map(ListenerOption::option)
+        .filter("max.connections"::equals)
+        .orElse(name);
   }
 
   private static String valuesOf(String name, List<NodeFacts> nodes) {

@@ -107,6 +107,16 @@ public record Advice(StatusContext context) {
         : new BackupAdvice(context).forLostCluster().orElse("");
   }
 
+  /** Returns the runbook for full disks. Retention frees space only while a broker is running. */
+  String freeDiskSpace() {
+    boolean areAllBrokersDown = context.kafkaPods().stream()
+        .noneMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    return areAllBrokersDown
+        ? "if Kafka's files fill the disk, follow docs/replace-a-disk.md, \"If all disks are full\", because no broker is running. Do not delete a volume"
+        : "never delete Kafka's files by hand. If they fill the disk, follow docs/replace-a-disk.md, \"If a disk is full\"\n"
+            + "lowering the retention, as described there, deletes the oldest records";
+  }
+
   String restartUnreadyPod() {
     List<PodState> unready = context.kafkaPods(pod -> !pod.isReady());
     return unready.isEmpty()

@@ -26,6 +26,13 @@ final class DiskErrors {
           (error, match) -> Problem.error("The disk is full or has failed")
               .withHelp(fullDiskHelp(error))
               .withRule("KK6002")),
+      KnownError.of(
+          ReleasedMessage.DISK_HUNG,
+          (error, match) -> Problem.error("Kafka shut down, because its disk did not respond")
+              .withHelp(
+                  "keep the PVC, because the records are probably intact",
+                  "on node " + error.nodeName()
+                      + ", look for disk errors with dmesg, and check the volume in your storage system")),
       KnownError.when(
           READ_ONLY,
           error -> error.dataPaths().namesLogDirectoryWithoutWritableVolume(),
@@ -276,10 +283,6 @@ final class DiskErrors {
   private DiskErrors() {}
 
   private static String fullDiskHelp(ErrorContext error) {
-    return Help.lines(
-        "never delete Kafka's files by hand",
-        "follow docs/replace-a-disk.md, \"If a disk is full\", to free space on node "
-            + error.nodeName()
-            + ". Lowering the retention, as described there, deletes the oldest records");
+    return Help.lines("free space on node " + error.nodeName(), error.advice().freeDiskSpace());
   }
 }

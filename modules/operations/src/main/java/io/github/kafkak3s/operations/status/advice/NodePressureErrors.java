@@ -8,8 +8,6 @@ import java.util.List;
 /** The pressure conditions and taints of Kubernetes nodes, and their eviction messages. */
 public final class NodePressureErrors {
   private static final String DISK_PRESSURE_HELP = Help.lines(
-      "never delete Kafka's files by hand. If they fill the disk, follow"
-          + " docs/replace-a-disk.md, \"If a disk is full\"",
       "free up space until at least 15% of the node's disk is free. Evicted pods"
           + " then start again within a few minutes",
       "to see what fills the disk, run this on the node: df -h; df -i; du -xh -d 3"
@@ -23,7 +21,7 @@ public final class NodePressureErrors {
           "DiskPressure|disk-pressure",
           (advice, match) -> Problem.error(advice.nodesThatHave("DiskPressure")
                   + " too little free disk space or too few free inodes (DiskPressure)")
-              .withHelp(DISK_PRESSURE_HELP)
+              .withHelp(advice.freeDiskSpace(), DISK_PRESSURE_HELP)
               .withRule("KK6002")),
       KnownError.of(
           "MemoryPressure|memory-pressure",
@@ -61,7 +59,7 @@ public final class NodePressureErrors {
           (advice, match) -> Problem.error(
                   "The Kubernetes node evicted the pod, because the node was low on "
                       + match.group(1))
-              .withHelp(DISK_PRESSURE_HELP)
+              .withHelp(advice.freeDiskSpace(), DISK_PRESSURE_HELP)
               .withRule("KK6002")
               .withQuotedValues(match.group(1)))));
 

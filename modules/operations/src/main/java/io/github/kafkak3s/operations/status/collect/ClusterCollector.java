@@ -134,7 +134,7 @@ public final class ClusterCollector {
       CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
     List<PodState> pods = committed.provisioners().stream()
         .flatMap(each -> live.podsOf(each).stream())
-        .filter(pod -> !pod.isTerminating() && !pod.phase().matches("Failed|Succeeded"))
+        .filter(pod -> !pod.isTerminating() && !pod.hasEnded())
         .toList();
     if (!committed.hasContinuousProvisioner() || pods.size() != 1) {
       return Optional.empty();

@@ -19,6 +19,7 @@ enum Check {
   MISSING_VOTERS(ExplainedBy.NOTHING),
   LOST_DISKS(ExplainedBy.NOTHING),
   NEW_DISKS(ExplainedBy.NOTHING),
+  HUNG_DISKS(ExplainedBy.NOTHING),
   MISSING_PODS(ExplainedBy.NOTHING),
   /** Skips the pods for which an earlier check has found a problem that is as severe. */
   KAFKA_PODS(ExplainedBy.NOTHING),
@@ -42,6 +43,7 @@ enum Check {
   BACKUPS(ExplainedBy.NOTHING),
   BLOCKED_CLIENTS(ExplainedBy.NOTHING),
   REJECTED_CLIENTS(ExplainedBy.NOTHING),
+  REJECTED_TIMESTAMPS(ExplainedBy.NOTHING),
   /**
    * Less certain than the earlier causes, so it precedes only the problems that have
    * {@code Trait.FOLLOWS_CPU_SHORTAGE}.
@@ -51,6 +53,7 @@ enum Check {
   OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
   /** Comes late, so that a lasting warning about a disk hides no other problem. */
   CAPACITY(ExplainedBy.NOTHING),
+  SLOW_DISKS(ExplainedBy.NOTHING),
   WAITING_UPDATE(ExplainedBy.NOTHING),
   UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
   EXCESS_ACCESS(ExplainedBy.NOTHING),

@@ -6,10 +6,12 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.OfflinePartitions;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
@@ -159,6 +161,9 @@ public final class Diagnosis {
     results.put(Check.OUT_OF_SYNC_BROKERS, kafkaProblems.diagnoseOutOfSyncBrokers());
     results.put(Check.SLOW_RESPONSE, kafkaProblems.diagnoseSlowResponse());
     results.put(Check.CAPACITY, new CapacityProblems(context).findProblems());
+    results.put(Check.HUNG_DISKS, new StalledDisks(context).diagnoseHungDisks());
+    results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
+    results.put(Check.REJECTED_TIMESTAMPS, new RejectedTimestamps(context).diagnose());
     results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
   }
 

@@ -3,11 +3,19 @@ package io.github.kafkak3s.operations.status.diagnosis;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A summary of whether clients can write, which is the first thing that {@code status} reports.
@@ -18,6 +26,7 @@ import java.util.List;
 public record WriteAvailability(boolean isOutage, String text) {
   private static final String CAN_WRITE = "clients can write";
   private static final String CANNOT_WRITE = "clients cannot write";
+  private static final String UNKNOWN = "it is unknown whether " + CAN_WRITE;
   private static final String ONLY_CONNECTED_CLIENTS_PREFIX =
       "only clients that are already connected can write, because ";
 
@@ -42,18 +51,44 @@ public record WriteAvailability(boolean isOutage, String text) {
     if (kafka.leader().isEmpty()) {
       return inferFromPodStates(context, down);
     }
+    Set<Integer> hung = new StalledDisks(context)
+        .podsWithHungDisk().stream()
+            .flatMap(pod -> context.committed().nodeId(pod.name()).stream())
+            .collect(Collectors.toSet());
     int all = kafka.partitions().size();
-    int blocked =
-        kafka.partitions(each -> !each.hasLeader() || each.isReadOnly()).size();
-    return blocked == 0
-        ? new WriteAvailability(false, CAN_WRITE)
-        : outage(CANNOT_WRITE
-            + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
+    // A write with acks=all waits for every replica in the ISR.
+    int blocked = kafka
+        .partitions(each ->
+            !each.hasLeader() || each.isReadOnly() || !Collections.disjoint(each.inSync(), hung))
+        .size();
+    if (blocked > 0) {
+      return outage(
+          CANNOT_WRITE + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
+    }
+    return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE));
+  }
+
+  /** Returns the summary if Kafka rejects some clients, although its partitions accept writes. */
+  private static Optional<WriteAvailability> findRejectedClients(StatusContext context) {
+    CapacityProblems capacity = new CapacityProblems(context);
+    List<String> full = capacity.podsAtConnectionLimit();
+    if (!full.isEmpty()) {
+      return Optional.of(outage("new clients cannot connect to " + NameLists.joinNames(full)
+          + ", because a connection limit is reached"));
+    }
+    if (capacity.refusesSomeAddress()) {
+      return Optional.of(new WriteAvailability(
+          false, "some clients cannot connect, because their address has too many connections"));
+    }
+    return new RejectedTimestamps(context)
+        .diagnose()
+        .map(problem -> new WriteAvailability(
+            false, "Kafka rejects the records of some clients, because of their timestamps"));
   }
 
   /**
-   * Infers from the pod states whether clients can write. Used when Kafka has not reported an
-   * active controller.
+   * Infers from the pod states that clients cannot write, if possible. Used when Kafka has not
+   * reported an active controller.
    */
   private static WriteAvailability inferFromPodStates(StatusContext context, long down) {
     KafkaState kafka = context.kafka();
@@ -62,6 +97,9 @@ public record WriteAvailability(boolean isOutage, String text) {
         context.isTlsErrorLimitedToCliTools() || KafkaErrors.hasUnusableCertificateFiles(kafka);
     if (kafka.hasTlsError() && !isOfTools) {
       return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "TLS rejects new connections");
+    }
+    if (!new StalledDisks(context).podsWithHungDisk().isEmpty()) {
+      return new WriteAvailability(false, UNKNOWN + " (a disk does not respond)");
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
     if (kafka.isLeaderless() || !hasMajority) {
@@ -78,20 +116,12 @@ public record WriteAvailability(boolean isOutage, String text) {
       return outage(CANNOT_WRITE + " with acks=all, because " + down + " of " + brokers.size()
           + " brokers are down");
     }
-    // The number of brokers that can be down while partitions with default settings accept writes.
-    int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
-    // Do not trust the pod states if a Kubernetes node may be down, because its pods stay ready for
-    // up to a minute after it fails.
-    boolean arePodsConclusive =
-        down <= spare && kafka.query().unreachable().isEmpty() && !kafka.query().isSlow();
     String answer = kafka.query().clientError().isEmpty()
         ? "did not answer the status query"
         : "rejected a new connection";
     return new WriteAvailability(
         false,
-        (arePodsConclusive
-                ? CAN_WRITE + ", judging by the pod states alone"
-                : "it is unknown whether " + CAN_WRITE)
+        UNKNOWN
             + (isOfTools
                 ? " (Kafka's command-line tools cannot use the TLS Secret)"
                 : " (Kafka " + answer + ")"));

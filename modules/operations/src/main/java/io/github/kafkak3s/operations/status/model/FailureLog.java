@@ -178,6 +178,19 @@ public final class FailureLog {
                 time -> pattern.matcher(line).results().map(found -> new TimedMatch(time, found))));
   }
 
+  /** Returns whether an entry since the given time has an exception of the given simple name. */
+  public boolean hasExceptionSince(Instant start, String exception) {
+    boolean isRecent = false;
+    for (String line : lines) {
+      isRecent = parseTimestamp(line).map(start::isBefore).orElse(isRecent);
+      Matcher thrown = EXCEPTION_LINE.matcher(line);
+      if (isRecent && thrown.matches() && thrown.group(1).endsWith("." + exception)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Returns whether the Kafka node is the quorum leader. A leader resigns when it loses its
    * majority.

@@ -58,8 +58,15 @@ public final class LiveObjects {
     return pods;
   }
 
+  /**
+   * Returns the pods of a workload. Kubernetes keeps the ended pods of a Deployment, for example
+   * after a reboot. They are left out once a replacement runs.
+   */
   public List<PodState> podsOf(K8sObject workload) {
-    return pods.stream().filter(pod -> pod.isOwnedBy(workload)).toList();
+    List<PodState> owned = pods.stream().filter(pod -> pod.isOwnedBy(workload)).toList();
+    boolean isReplaced = workload.hasKind("Deployment")
+        && owned.stream().anyMatch(pod -> pod.phase().equals("Running") && !pod.isTerminating());
+    return isReplaced ? owned.stream().filter(pod -> !pod.hasEnded()).toList() : owned;
   }
 
   public List<K8sObject> ofKind(String kind) {

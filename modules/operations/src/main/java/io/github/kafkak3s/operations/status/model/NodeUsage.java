@@ -17,7 +17,11 @@ import java.util.TreeMap;
  * @param connectionsByAddress the open connections of the addresses that have the most
  * @param producerIds the producer ids in memory, counted once for each partition
  * @param producerIdsByTopic the producer ids of the topics that have the most
+ * @param shortenedExpirations the topics whose producers have expired early in the last hour
+ * @param diskLatency the latency of the slowest disk
  * @param waitsWithNewDisk whether the broker is held back, because it has a new disk
+ * @param outdatedTime the time of a report that was too old to use, as when the pod's clock is
+ *     behind
  */
 public record NodeUsage(
     Optional<Space> heap,
@@ -26,9 +30,11 @@ public record NodeUsage(
     Map<String, Long> connectionsByAddress,
     Optional<Long> producerIds,
     Map<String, Long> producerIdsByTopic,
-    boolean waitsWithNewDisk) {
-  public static final NodeUsage UNKNOWN = new NodeUsage(
-      Optional.empty(), Optional.empty(), Map.of(), Map.of(), Optional.empty(), Map.of(), false);
+    Map<String, Duration> shortenedExpirations,
+    DiskLatency diskLatency,
+    boolean waitsWithNewDisk,
+    Optional<Instant> outdatedTime) {
+  public static final NodeUsage UNKNOWN = withoutValues(Optional.empty());
 
   /** The age at which a report is ignored. It allows for clocks that differ. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -45,6 +51,14 @@ public record NodeUsage(
     }
   }
 
+  /**
+   * The results of the agent's test writes. Both are zero if the agent does not measure them.
+   *
+   * @param usual the median time of the recent writes
+   * @param pending the time for which the current write has been waiting
+   */
+  public record DiskLatency(Duration usual, Duration pending) {}
+
   /** Parses the agent's report. The result is unknown if the report is unreadable or outdated. */
   public static NodeUsage parse(String text, Instant now) {
     Map<String, Long> values = new TreeMap<>();
@@ -53,8 +67,11 @@ public record NodeUsage(
         .filter(pair -> pair.length == 2 && Digits.isNumber(pair[1], 18))
         .forEach(pair -> values.put(pair[0], Long.parseLong(pair[1])));
     if (values.getOrDefault("time", 0L) < now.minus(MAX_AGE).getEpochSecond()) {
-      return UNKNOWN;
+      return withoutValues(Optional.ofNullable(values.get("time")).map(Instant::ofEpochSecond));
     }
+    Map<String, Duration> expirations = new TreeMap<>();
+    withPrefix(values, "producerIds.expirationMillis.")
+        .forEach((topic, millis) -> expirations.put(topic, Duration.ofMillis(millis)));
     return new NodeUsage(
         toSpace(withPrefix(values, "heap.")),
         toSpace(withPrefix(values, "disk.")),
@@ -62,7 +79,30 @@ public record NodeUsage(
         withPrefix(values, "connections.address."),
         Optional.ofNullable(values.get("producerIds")),
         withPrefix(values, "producerIds.topic."),
-        values.containsKey("newDisk.waiting"));
+        expirations,
+        new DiskLatency(
+            Duration.ofMillis(values.getOrDefault("disk.syncMillis", 0L)),
+            Duration.ofMillis(values.getOrDefault("disk.waitMillis", 0L))),
+        values.containsKey("newDisk.waiting"),
+        Optional.empty());
+  }
+
+  private static NodeUsage withoutValues(Optional<Instant> outdatedTime) {
+    return new NodeUsage(
+        Optional.empty(),
+        Optional.empty(),
+        Map.of(),
+        Map.of(),
+        Optional.empty(),
+        Map.of(),
+        Map.of(),
+        new DiskLatency(Duration.ZERO, Duration.ZERO),
+        false,
+        outdatedTime);
+  }
+
+  public boolean isUnknown() {
+    return equals(withoutValues(outdatedTime));
   }
 
   private static Map<String, Long> withPrefix(Map<String, Long> values, String prefix) {
@@ -95,6 +135,9 @@ public record NodeUsage(
         connectionsByAddress,
         producerIds,
         producerIdsByTopic,
-        waitsWithNewDisk);
+        shortenedExpirations,
+        diskLatency,
+        waitsWithNewDisk,
+        outdatedTime);
   }
 }

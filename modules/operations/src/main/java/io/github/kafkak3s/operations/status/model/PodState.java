@@ -115,6 +115,11 @@ public record PodState(K8sObject object, List<ContainerState> containers) {
         .anyMatch(word -> word.text().endsWith("=" + CertificateReload.ENGINE_FACTORY_CLASS));
   }
 
+  /** Returns whether all containers have ended, and will not be restarted. */
+  public boolean hasEnded() {
+    return phase().equals("Failed") || phase().equals("Succeeded");
+  }
+
   public boolean isEvicted() {
     return phase().equals("Failed") && statusField("reason").equals("Evicted");
   }

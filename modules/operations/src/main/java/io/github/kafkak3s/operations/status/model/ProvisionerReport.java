@@ -60,6 +60,7 @@ public record ProvisionerReport(
     MANUAL_DENY,
     MANUAL_QUOTA,
     MANUAL_PASSWORD,
+    OVERRIDDEN_QUOTA,
     REPEATED_CORRECTION,
     SUPERSEDED,
     OTHER

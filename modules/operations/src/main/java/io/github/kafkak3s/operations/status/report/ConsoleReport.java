@@ -82,8 +82,7 @@ public record ConsoleReport(StatusContext context) {
 
   /** Returns the table of the resources that each pod uses; empty if all of them are unknown. */
   public List<String> usageTable() {
-    if (context.kafkaPods().stream()
-        .allMatch(pod -> context.usage(pod.name()).equals(NodeUsage.UNKNOWN))) {
+    if (context.kafkaPods().stream().allMatch(pod -> context.usage(pod.name()).isUnknown())) {
       return List.of();
     }
     List<List<String>> rows = new ArrayList<>();

@@ -10,7 +10,7 @@ final class CapacityMessages {
   private static final String CLOSE_CLIENTS =
       "restart that application to release its connections, and make it reuse or close its Kafka clients";
   private static final String SHARED_ADDRESS =
-      "clients behind Traefik or a node port share an address. To allow more connections, see docs/faulty-clients.md";
+      "clients behind Traefik, a load balancer or a node port share an address. To allow more connections, see docs/faulty-clients.md";
 
   private CapacityMessages() {}
 
@@ -31,7 +31,32 @@ final class CapacityMessages {
         .withEffect("may run out of memory")
         .withHelp(
             "find the application that keeps creating producers for that topic, and make it reuse one producer",
-            "restarting Kafka does not help. An id stays in memory until producer.id.expiration.ms has passed");
+            "restarting Kafka does not help, because the ids are also on its disk");
+  }
+
+  static Problem producersExpireEarly(String topic) {
+    return Problem.warning(
+            "To protect its heap, Kafka forgets the idle producers of topic " + topic + " early")
+        .withEffect("can duplicate or lose a record that such a producer retries")
+        .withHelp(
+            "find the application that keeps creating producers for that topic, and make it reuse one producer",
+            "if the topic needs this many producers, raise the node pool's memory");
+  }
+
+  static Problem hungDisk(String node) {
+    return Problem.error("Kafka's disk on node " + node + " does not respond")
+        .withEffect("cannot store records")
+        .withHelp(
+            "keep the PVC, because the records are probably intact. Kafka recovers by itself when the disk responds again",
+            "on node " + node
+                + ", look for disk errors with dmesg, and check the volume in your storage system");
+  }
+
+  static Problem slowDisk(String node) {
+    return Problem.warning("Kafka's disk on node " + node + " is very slow")
+        .withEffect("may delay writes")
+        .withHelp("on node " + node
+            + ", look for disk errors with dmesg, and for other programs that use the disk");
   }
 
   static Problem diskAlmostFull() {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
+import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PodState;
@@ -9,8 +10,8 @@ import io.github.kafkak3s.operations.status.text.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,26 +49,56 @@ public final class CapacityProblems {
     for (String pod : PodState.names(context.kafkaPods())) {
       NodeUsage usage = context.usage(pod);
       checkAddresses(pod, usage, refused);
-      usage.connections().ifPresent(count -> checkConnections(pod, "max.connections", count));
+      connectionsByLimit(usage)
+          .forEach((property, count) -> checkConnections(pod, property, count));
       usage
-          .connectionsByListener()
-          .forEach((listener, count) -> checkConnections(
+          .shortenedExpirations()
+          .forEach((topic, time) -> add(
               pod,
-              "listener.name." + listener.toLowerCase(Locale.ROOT) + ".max.connections",
-              count));
+              CapacityMessages.producersExpireEarly(topic)
+                  .withEvidence("in the last hour, %s has forgotten producers after %s s"
+                      .formatted(pod, time.toSeconds()))));
       usage.heap().ifPresent(heap -> checkHeap(pod, usage, heap));
       usage.disk().ifPresent(disk -> checkDisk(pod, disk));
     }
     return problems;
   }
 
-  /** Returns the addresses that a pod has recently refused. */
-  private Set<String> checkRefusals(PodState pod) {
+  /** Returns the pods that accept no further connection on some listener. */
+  public List<String> podsAtConnectionLimit() {
+    return context.podNames(pod -> connectionsByLimit(context.usage(pod.name())).entrySet().stream()
+        .anyMatch(each ->
+            each.getValue() >= new ConnectionLimits(context, pod.name()).of(each.getKey())));
+  }
+
+  /** Returns whether a pod has recently refused an address for its number of connections. */
+  public boolean refusesSomeAddress() {
+    return context.kafkaPods().stream().anyMatch(pod -> !latestRefusals(pod).isEmpty());
+  }
+
+  /** Returns the number of connections that count towards each limit, by config property. */
+  private static Map<String, Long> connectionsByLimit(NodeUsage usage) {
+    Map<String, Long> counts = new LinkedHashMap<>();
+    usage.connections().ifPresent(count -> counts.put("max.connections", count));
+    usage
+        .connectionsByListener()
+        .forEach((listener, count) ->
+            counts.put(ListenerOption.prefix(listener) + "max.connections", count));
+    return counts;
+  }
+
+  private Map<String, FailureLog.TimedMatch> latestRefusals(PodState pod) {
     Map<String, FailureLog.TimedMatch> latest = new TreeMap<>();
     context
         .log(pod)
         .matchesSince(context.time().minus(LOOKBACK), REFUSAL_MESSAGE)
         .forEach(line -> latest.put(line.match().group(1), line));
+    return latest;
+  }
+
+  /** Returns the addresses that a pod has recently refused. */
+  private Set<String> checkRefusals(PodState pod) {
+    Map<String, FailureLog.TimedMatch> latest = latestRefusals(pod);
     latest.forEach((address, line) -> add(
         pod.name(),
         CapacityMessages.refusedConnections(describeClient(address))

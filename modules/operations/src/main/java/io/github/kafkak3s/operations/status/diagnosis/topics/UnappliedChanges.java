@@ -127,6 +127,7 @@ public record UnappliedChanges(
       case KEEPS_LESS -> byState.withMoreHelp(environmentAdvice());
       case MANUAL_DENY -> UserMessages.manualRestriction("a deny ACL", subjects, commandsOf(items));
       case MANUAL_QUOTA -> UserMessages.manualRestriction("a quota", subjects, commandsOf(items));
+      case OVERRIDDEN_QUOTA -> UserMessages.overriddenQuota(commandsOf(items));
       case MANUAL_PASSWORD -> UserMessages.manualPassword(subjects);
       case REPEATED_CORRECTION -> ProvisionMessages.repeatedCorrection(context, subjects);
       case SUPERSEDED ->

@@ -55,6 +55,15 @@ final class UserMessages {
             commands.isEmpty() ? "" : "to lift it, run " + String.join(" && ", commands));
   }
 
+  static Problem overriddenQuota(List<String> commands) {
+    return Problem.warning(
+            "Kafka ignores the quota of a client id, because spec.defaultQuotas takes precedence")
+        .withHelp(
+            "to limit the client id for every user that has no quota of its own, run "
+                + String.join(" && ", commands),
+            "otherwise, remove the quota of the client id");
+  }
+
   static Problem manualPassword(String users) {
     return Problem.warning(
             "The topic provisioner keeps a password that was set by hand for " + users)

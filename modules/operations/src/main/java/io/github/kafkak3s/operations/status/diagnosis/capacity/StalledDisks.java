@@ -1,0 +1,55 @@
+package io.github.kafkak3s.operations.status.diagnosis.capacity;
+
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.ReleasedMessage;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import java.time.Duration;
+import java.util.List;
+
+/** Reports the disks that hang or are slow. The alerts use the same thresholds. */
+public record StalledDisks(StatusContext context) {
+  private static final Duration HUNG = Duration.ofSeconds(10);
+  private static final Duration SLOW = Duration.ofSeconds(1);
+
+  public List<PodState> podsWithHungDisk() {
+    return context.kafkaPods(pod -> pendingWrite(pod).compareTo(HUNG) >= 0 || hasGivenUp(pod));
+  }
+
+  public List<Problem> diagnoseHungDisks() {
+    return podsWithHungDisk().stream()
+        .map(pod -> CapacityMessages.hungDisk(pod.nodeName())
+            .withPods(List.of(pod.name()))
+            .withEvidence(
+                hasGivenUp(pod)
+                    ? pod.name() + " is shutting down, so that the other brokers take over"
+                    : "%s has been waiting for a write for %s s"
+                        .formatted(pod.name(), pendingWrite(pod).toSeconds())))
+        .toList();
+  }
+
+  public List<Problem> diagnoseSlowDisks() {
+    return context.kafkaPods(pod -> usualWrite(pod).compareTo(SLOW) >= 0).stream()
+        .map(pod -> CapacityMessages.slowDisk(pod.nodeName())
+            .withPods(List.of(pod.name()))
+            .withEvidence("%s needs %s ms to sync one write"
+                .formatted(pod.name(), usualWrite(pod).toMillis())))
+        .toList();
+  }
+
+  /**
+   * Reads the log, because the kubelet soon kills the agent. The process lasts until the disk
+   * responds.
+   */
+  private boolean hasGivenUp(PodState pod) {
+    return !pod.isReady() && context.log(pod).hasMessage(ReleasedMessage.DISK_HUNG, pod.name());
+  }
+
+  private Duration pendingWrite(PodState pod) {
+    return context.usage(pod.name()).diskLatency().pending();
+  }
+
+  private Duration usualWrite(PodState pod) {
+    return context.usage(pod.name()).diskLatency().usual();
+  }
+}
