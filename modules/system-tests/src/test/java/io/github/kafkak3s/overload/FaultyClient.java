@@ -53,7 +53,6 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFina
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
-import org.apache.kafka.common.utils.ByteUtils;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -346,14 +345,14 @@ public final class FaultyClient {
     new Random(1).nextBytes(value);
     ByteBuffer record = ByteBuffer.allocate(valueBytes + 10);
     record.put(new byte[] {0, 0, 0, 1}); // no attributes, deltas or key
-    ByteUtils.writeVarint(valueBytes, record);
+    writeVarint(valueBytes, record);
     record.put(value).put((byte) 0).flip(); // no headers
 
     long now = System.currentTimeMillis();
     ByteBuffer content = ByteBuffer.allocate(valueBytes + 60);
     content.putShort((short) 0).putInt(0).putLong(now).putLong(now); // attributes, delta, times
     content.putLong(producerId).putShort((short) 0).putInt(0).putInt(1); // epoch, sequence, count
-    ByteUtils.writeVarint(record.remaining(), content);
+    writeVarint(record.remaining(), content);
     content.put(record).flip();
     CRC32C checksum = new CRC32C();
     checksum.update(content.duplicate());
@@ -362,6 +361,16 @@ public final class FaultyClient {
     batch.putLong(0).putInt(content.remaining() + 9); // offset, length
     batch.putInt(-1).put((byte) 2).putInt((int) checksum.getValue()); // leader epoch, format
     return batch.put(content).flip();
+  }
+
+  /** Writes a non-negative number in the zigzag encoding of Kafka's records. */
+  private static void writeVarint(int value, ByteBuffer buffer) {
+    int rest = value << 1;
+    while (rest >= 0x80) {
+      buffer.put((byte) (rest | 0x80));
+      rest >>>= 7;
+    }
+    buffer.put((byte) rest);
   }
 
   private static byte[] withLength(ByteBuffer body) {
