@@ -35,7 +35,8 @@ public final class LoopbackKubectl {
       Map.entry("kafka-metadata-quorum", "org.apache.kafka.tools.MetadataQuorumCommand"),
       Map.entry(
           "kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
-      Map.entry("kafka-topics", "org.apache.kafka.tools.TopicCommand"));
+      Map.entry("kafka-topics", "org.apache.kafka.tools.TopicCommand"),
+      Map.entry("kafka-transactions", "org.apache.kafka.tools.TransactionsCommand"));
 
   private static final String STUB_KUBECTL_SCRIPT = """
       #!/bin/sh
