@@ -11,7 +11,6 @@ import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.util.Comparator;
 import java.util.Map;
 
@@ -86,7 +85,6 @@ record QuotaChecks(Cluster cluster, BrokerConfig broker, Findings findings) {
   }
 
   private long largestRecordBytes(Topic topic) {
-    return KafkaNodeConfig.parseLong(topic.config().getOrDefault("max.message.bytes", ""))
-        .orElseGet(() -> broker.longValue("message.max.bytes"));
+    return broker.longValue(topic.config(), "max.message.bytes");
   }
 }

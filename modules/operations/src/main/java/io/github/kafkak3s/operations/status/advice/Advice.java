@@ -99,22 +99,23 @@ public record Advice(StatusContext context) {
    * Returns the line that leads to the restore, unless a running broker shows that the disks exist.
    */
   public String restoreLostCluster() {
-    boolean hasBrokers = context.kafkaPods().stream()
-        .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
     boolean isDeleted = context.namespace().filter(PodState::isBeingDeleted).isPresent();
-    return hasBrokers && !isDeleted
+    return isAnyBrokerServing() && !isDeleted
         ? ""
         : new BackupAdvice(context).forLostCluster().orElse("");
   }
 
   /** Returns the runbook for full disks. Retention frees space only while a broker is running. */
   String freeDiskSpace() {
-    boolean areAllBrokersDown = context.kafkaPods().stream()
-        .noneMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
-    return areAllBrokersDown
+    return !isAnyBrokerServing()
         ? "if Kafka's files fill the disk, follow docs/replace-a-disk.md, \"If all disks are full\", because no broker is running. Do not delete a volume"
         : "never delete Kafka's files by hand. If they fill the disk, follow docs/replace-a-disk.md, \"If a disk is full\"\n"
             + "lowering the retention, as described there, deletes the oldest records";
+  }
+
+  private boolean isAnyBrokerServing() {
+    return context.kafkaPods().stream()
+        .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
   }
 
   String restartUnreadyPod() {
