@@ -25,13 +25,6 @@ import java.util.regex.Pattern;
  * Kafka silently ignores many mistakes.
  */
 record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Findings findings) {
-  /** The limits that Kafka reads for each listener. */
-  private static final Set<String> LISTENER_LIMITS = Set.of(
-      "max.connections",
-      "max.connection.creation.rate",
-      "connections.max.reauth.ms",
-      "num.network.threads");
-
   /** The limits that Kafka ignores after a listener prefix. */
   private static final Set<String> BROKER_LIMITS = Set.of(
       "max.connections.per.ip",
@@ -53,10 +46,10 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
   }
 
   private void checkProperty(String name, Option option, Map<String, String> file) {
-    String withoutPrefix =
-        ListenerOption.parse(name).map(ListenerOption::option).orElse("");
-    if (LISTENER_LIMITS.contains(withoutPrefix) || BROKER_LIMITS.contains(withoutPrefix)) {
-      checkListenerLimit(name, withoutPrefix, option);
+    Optional<ListenerOption> limit = ListenerOption.parse(name)
+        .filter(each -> each.isLimit() || BROKER_LIMITS.contains(each.option()));
+    if (limit.isPresent()) {
+      checkListenerLimit(name, limit.get().option(), option);
       return;
     }
     String field = ComputedOptions.controllingFieldOf(name).orElse(null);

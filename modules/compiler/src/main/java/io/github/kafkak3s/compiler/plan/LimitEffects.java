@@ -36,7 +36,7 @@ final class LimitEffects {
 
   /** Returns the change of a config property, with its effect if it tightens a limit. */
   static Detail describe(Detail change) {
-    String property = withoutListenerPrefix(change.property());
+    String property = ListenerOption.withoutPrefixOfLimit(change.property());
     Effect effect = EFFECTS.get(property);
     if (effect == null) {
       return change;
@@ -45,13 +45,6 @@ final class LimitEffects {
     return limitOf(property, change.after()) < before
         ? change.describedAs(change.description() + ", so " + effect.text())
         : change;
-  }
-
-  static String withoutListenerPrefix(String property) {
-    return ListenerOption.parse(property)
-        .map(ListenerOption::option)
-        .filter(EFFECTS::containsKey)
-        .orElse(property);
   }
 
   private static long limitOf(String property, Optional<String> value) {

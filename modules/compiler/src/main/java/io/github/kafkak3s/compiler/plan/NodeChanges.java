@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.Transitions;
+import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -159,7 +160,7 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
     return isShort
         && node.declaredConfig()
             .catalogue()
-            .findBrokerProperty(LimitEffects.withoutListenerPrefix(detail.property()))
+            .findBrokerProperty(ListenerOption.withoutPrefixOfLimit(detail.property()))
             .filter(option -> !option.isPassword())
             .isPresent();
   }

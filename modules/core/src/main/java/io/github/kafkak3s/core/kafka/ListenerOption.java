@@ -3,6 +3,7 @@ package io.github.kafkak3s.core.kafka;
 import io.github.kafkak3s.core.kafka.OptionStatus.Status;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A per-listener property: {@code listener.name.<listener>.<option>} (KIP-103), optionally with a
@@ -13,6 +14,13 @@ import java.util.Optional;
 public record ListenerOption(String option) {
   /** The prefix of all per-listener properties. */
   static final String PREFIX = "listener.name.";
+
+  /** The limits that Kafka reads for each listener. */
+  private static final Set<String> LIMITS = Set.of(
+      "max.connections",
+      "max.connection.creation.rate",
+      "connections.max.reauth.ms",
+      "num.network.threads");
 
   /** Returns the property prefix for a listener, such as {@code listener.name.client.}. */
   public static String prefix(String listener) {
@@ -26,6 +34,19 @@ public record ListenerOption(String option) {
     }
     int dot = name.indexOf('.', PREFIX.length());
     return Optional.of(new ListenerOption(dot < 0 ? "" : name.substring(dot + 1)));
+  }
+
+  /** Removes the listener prefix from the name of a limit. Returns any other name unchanged. */
+  public static String withoutPrefixOfLimit(String name) {
+    return parse(name)
+        .filter(ListenerOption::isLimit)
+        .map(ListenerOption::option)
+        .orElse(name);
+  }
+
+  /** Returns whether this is a limit, rather than a part of the listener's security settings. */
+  public boolean isLimit() {
+    return LIMITS.contains(option);
   }
 
   Optional<KafkaOption> definition(OptionCatalogue catalogue) {

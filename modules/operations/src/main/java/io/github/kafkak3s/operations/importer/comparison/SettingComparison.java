@@ -52,8 +52,11 @@ final class SettingComparison {
       String old = valuesOf(name, before);
       String imported = valuesOf(name, after);
       if (!old.equals(imported)) {
-        Optional<KafkaOption> option =
-            after.get(0).settings().catalogue().findBrokerProperty(withoutListenerOfLimit(name));
+        Optional<KafkaOption> option = after
+            .get(0)
+            .settings()
+            .catalogue()
+            .findBrokerProperty(ListenerOption.withoutPrefixOfLimit(name));
         // Kafka cannot create an internal topic with more replicas than brokers, so lowering such a
         // value loses nothing.
         boolean wasUnusable = REPLICATION.matcher(name).matches()
@@ -76,17 +79,10 @@ final class SettingComparison {
     Set<String> names = new TreeSet<>();
     nodes.forEach(node -> names.addAll(node.settings().values().keySet()));
     names.removeIf(
-        name -> ComputedOptions.controllingFieldOf(withoutListenerOfLimit(name)).isPresent());
+        name -> ComputedOptions.controllingFieldOf(ListenerOption.withoutPrefixOfLimit(name))
+            .isPresent());
     names.removeAll(SecurityOptions.certificateProperties().keySet());
     return names;
-  }
-
-  /** A listener's connection limit is a setting, unlike the listener's other properties. */
-  private static String withoutListenerOfLimit(String name) {
-    return ListenerOption.parse(name)
-        .map(ListenerOption::option)
-        .filter("max.connections"::equals)
-        .orElse(name);
   }
 
   private static String valuesOf(String name, List<NodeFacts> nodes) {
