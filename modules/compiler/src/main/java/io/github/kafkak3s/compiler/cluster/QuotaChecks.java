@@ -23,7 +23,10 @@ record QuotaChecks(Cluster cluster, BrokerConfig broker, Findings findings) {
   private static final String CONSUMER_RATE = "consumer_byte_rate";
 
   void check(Security security) {
-    checkAnonymousListeners();
+    // SecurityResolver rejects default quotas in a cluster without authentication.
+    if (security.authentication() != Authentication.NONE) {
+      checkAnonymousListeners();
+    }
     security.users().stream().filter(user -> !user.isAbsent()).forEach(this::checkConsumerRate);
   }
 

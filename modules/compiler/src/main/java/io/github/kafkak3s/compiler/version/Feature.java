@@ -75,7 +75,7 @@ public enum Feature {
               "A pool with spread: preferred cannot share Kubernetes nodes with a pool that has spread: required.")),
   CLIENT_LIMITS(
       pods(Level.OVERLOAD_PROTECTION)
-          .effect("Brokers limit client connections and idle producers (docs/faulty-clients.md).")
+          .effect("Brokers limit client connections (docs/faulty-clients.md).")
           .fixes(
               "One application that leaks connections or producers can fill the heaps of all brokers.")),
   RESERVED_TOKEN_NAMES(pods(Level.OVERLOAD_PROTECTION)
