@@ -2245,6 +2245,21 @@ usage: {orders-brokers-0: newDisk.waiting=1, orders-brokers-1: newDisk.waiting=1
 state: disk that hangs under a broker in the ISR
 usage: {kafka-1: disk.waitMillis=14000 disk.syncMillis=2}
 ---
+state: disk that has hung for two minutes without a failover
+usage: {kafka-1: disk.waitMillis=120000 disk.syncMillis=2}
+---
+state: all disks have hung for two minutes
+usage: {kafka-0: disk.waitMillis=120000, kafka-1: disk.waitMillis=120000, kafka-2: disk.waitMillis=120000}
+---
+state: first broker with a hung disk, on which queries time out
+at: [kafka-0]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+unresponsive: [kafka-0]
+log: |
+  Shutting down because the disk of kafka-0 has not completed a write for 21 s.
+partitions: "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 0,1,2\tIsr: 1,2\n"
+quorum: "LeaderId: 1\nCurrentVoters: [0,1,2]\n"
+---
 state: broker that has shut down because its disk hangs
 at: [kafka-1]
 kafka: {state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}

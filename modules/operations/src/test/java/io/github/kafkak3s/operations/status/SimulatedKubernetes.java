@@ -50,6 +50,7 @@ import java.util.stream.Collectors;
  *   <li>{@code existing}: the error returned when checking for other objects, such as routes
  *   <li>{@code exec}: the error from {@code kubectl exec}, or {@code timeout}
  *   <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
+ *   <li>{@code unresponsive}: the pods in which the query of Kafka times out
  *   <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
  *   <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
  *   <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
@@ -400,12 +401,12 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult queryKafkaState(ToolPod pod) {
-
+    if (stateText("exec").equals("timeout") || isListed("unresponsive", pod.pod())) {
+      return new QueryResult(
+          "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT);
+    }
     if (!stateText("exec").isEmpty()) {
-      return stateText("exec").equals("timeout")
-          ? new QueryResult(
-              "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
-          : QueryResult.failure(stateText("exec"));
+      return QueryResult.failure(stateText("exec"));
     }
     if (stateValue("inspect") instanceof YamlMap sections) {
       return new QueryResult(
@@ -433,7 +434,11 @@ final class SimulatedKubernetes implements ClusterQueries {
   }
 
   private boolean isUnreachable(String pod) {
-    return stateItems("unreachable").stream().anyMatch(each -> each.textAt().equals(pod));
+    return isListed("unreachable", pod);
+  }
+
+  private boolean isListed(String key, String pod) {
+    return stateItems(key).stream().anyMatch(each -> each.textAt().equals(pod));
   }
 
   private String toolOutput(String name, String healthy) {

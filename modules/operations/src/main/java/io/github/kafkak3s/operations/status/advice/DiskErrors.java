@@ -7,7 +7,7 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.List;
 
 /** The errors of Kafka and its start scripts that concern the disk. */
-final class DiskErrors {
+public final class DiskErrors {
   private static final String READ_ONLY = "(?i)Read-only file system|ReadOnlyFileSystem";
   private static final String CLUSTER_ID =
       "Invalid cluster.id in.*Expected (\\S+), but read (\\S+)|Expected the cluster"
@@ -31,8 +31,7 @@ final class DiskErrors {
           (error, match) -> Problem.error("Kafka shut down, because its disk did not respond")
               .withHelp(
                   "keep the PVC, because the records are probably intact",
-                  "on node " + error.nodeName()
-                      + ", look for disk errors with dmesg, and check the volume in your storage system")),
+                  inspectStorage(error.nodeName()))),
       KnownError.when(
           READ_ONLY,
           error -> error.dataPaths().namesLogDirectoryWithoutWritableVolume(),
@@ -50,8 +49,7 @@ final class DiskErrors {
               .withHelp("keep the PVC, because the records are probably intact. Do not mount"
                   + " anything over Kafka's directories")
               .withSteps(
-                  "on node " + error.nodeName()
-                      + ", look for disk errors with dmesg, and check the volume in your storage system",
+                  inspectStorage(error.nodeName()),
                   "repair the storage. If the file system needs fsck, take a snapshot or a"
                       + " copy first",
                   error.remountAdvice())),
@@ -87,8 +85,7 @@ final class DiskErrors {
           (error, match) -> Problem.error("Kafka cannot read or write its disk")
               .withHelp("keep the PVC for now, because the records may be intact")
               .withSteps(
-                  "on node " + error.nodeName()
-                      + ", look for disk errors with dmesg, and check the volume in your storage system",
+                  inspectStorage(error.nodeName()),
                   "repair the storage. If the file system needs fsck, take a snapshot or a"
                       + " copy first",
                   error.remountAdvice(),
@@ -284,5 +281,11 @@ final class DiskErrors {
 
   private static String fullDiskHelp(ErrorContext error) {
     return Help.lines("free space on node " + error.nodeName(), error.advice().freeDiskSpace());
+  }
+
+  /** Returns the advice for finding out why a disk has failed. */
+  public static String inspectStorage(String node) {
+    return "on node " + node
+        + ", look for disk errors with dmesg, and check the volume in your storage system";
   }
 }

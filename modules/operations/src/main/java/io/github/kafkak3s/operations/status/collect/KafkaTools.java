@@ -8,6 +8,7 @@ import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.PodState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
 
   /**
    * Queries the serving brokers in turn until one responds, because a broker may have just failed.
+   * Ready brokers come first, because a query to a broker with a hung disk uses up the timeout.
    */
   public KafkaState queryKafkaState() {
     List<PodState> all;
@@ -35,6 +37,7 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     }
     List<ToolPod> pods = all.stream()
         .filter(PodState::isServing)
+        .sorted(Comparator.comparing(PodState::isReady).reversed())
         .flatMap(each -> committed.node(each.name()).filter(KafkaNode::isBroker).stream())
         .flatMap(each -> ToolPod.of(each).stream())
         .toList();

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
 import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.advice.DiskErrors;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
@@ -48,8 +49,13 @@ final class CapacityMessages {
         .withEffect("cannot store records")
         .withHelp(
             "keep the PVC, because the records are probably intact. Kafka recovers by itself when the disk responds again",
-            "on node " + node
-                + ", look for disk errors with dmesg, and check the volume in your storage system");
+            DiskErrors.inspectStorage(node));
+  }
+
+  static Problem hungDiskWithoutFailover(String node) {
+    return hungDisk(node)
+        .withMoreHelp(
+            "the broker hands over its partitions only if it can reach the other brokers on their port kafka-k3s-usage. Check that no NetworkPolicy blocks that port");
   }
 
   static Problem slowDisk(String node) {

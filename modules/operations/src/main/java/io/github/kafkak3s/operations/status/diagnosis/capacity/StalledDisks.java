@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -10,6 +11,7 @@ import java.util.List;
 /** Reports the disks that hang or are slow. The alerts use the same thresholds. */
 public record StalledDisks(StatusContext context) {
   private static final Duration HUNG = Duration.ofSeconds(10);
+  private static final Duration FAILOVER_OVERDUE = Duration.ofMinutes(1);
   private static final Duration SLOW = Duration.ofSeconds(1);
 
   public List<PodState> podsWithHungDisk() {
@@ -17,15 +19,28 @@ public record StalledDisks(StatusContext context) {
   }
 
   public List<Problem> diagnoseHungDisks() {
-    return podsWithHungDisk().stream()
-        .map(pod -> CapacityMessages.hungDisk(pod.nodeName())
-            .withPods(List.of(pod.name()))
-            .withEvidence(
-                hasGivenUp(pod)
-                    ? pod.name() + " is shutting down, so that the other brokers take over"
-                    : "%s has been waiting for a write for %s s"
-                        .formatted(pod.name(), pendingWrite(pod).toSeconds())))
-        .toList();
+    List<PodState> hung = podsWithHungDisk();
+    return hung.stream().map(pod -> diagnoseHungDisk(pod, hung.size() == 1)).toList();
+  }
+
+  private Problem diagnoseHungDisk(PodState pod, boolean isOnlyHungDisk) {
+    Problem problem = isOnlyHungDisk && isFailoverOverdue(pod)
+        ? CapacityMessages.hungDiskWithoutFailover(pod.nodeName())
+        : CapacityMessages.hungDisk(pod.nodeName());
+    return problem
+        .withPods(List.of(pod.name()))
+        .withEvidence(
+            hasGivenUp(pod)
+                ? pod.name() + " is shutting down, so that the other brokers take over"
+                : "%s has been waiting for a write for %s s"
+                    .formatted(pod.name(), pendingWrite(pod).toSeconds()));
+  }
+
+  private boolean isFailoverOverdue(PodState pod) {
+    return context.committed().brokers().size() > 1
+        && context.committed().node(pod.name()).filter(KafkaNode::isBroker).isPresent()
+        && pendingWrite(pod).compareTo(FAILOVER_OVERDUE) >= 0
+        && !hasGivenUp(pod);
   }
 
   public List<Problem> diagnoseSlowDisks() {
