@@ -37,7 +37,9 @@ public enum Requirement {
   /** Third-party kustomizations. */
   KUSTOMIZATIONS(parameter("kafka-k3s.kustomizations")),
   /** The address of Traefik in the cluster of the end-to-end tests. */
-  GATEWAY(parameter("kafka-k3s.e2e.gateway"));
+  GATEWAY(parameter("kafka-k3s.e2e.gateway")),
+  /** The directory from which Flux in {@code tools/lab} downloads commits. */
+  FLUX(parameter("kafka-k3s.e2e.flux"));
 
   record Condition(String problem, BooleanSupplier isMet, boolean isTool) {
     Optional<String> skipReason(boolean requiresTools) {

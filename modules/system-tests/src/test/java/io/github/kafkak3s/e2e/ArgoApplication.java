@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The Application from docs/gitops.md, which deploys a test project from a branch of its own. The
  * Application, the branch and the namespace have the same name.
  */
-final class ArgoApplication {
+final class ArgoApplication implements GitOpsTool {
   /** The system property with the URL of a Git repository that both Git and Argo CD can use. */
   private static final String REPOSITORY_PROPERTY = "kafka-k3s.e2e.argocd";
 
@@ -41,14 +41,12 @@ final class ArgoApplication {
     if (repository.isEmpty()) {
       return Optional.empty();
     }
-    ArgoApplication application = new ArgoApplication(project, name, repository);
-    application.sh("git init -q && git config user.name test && git config commit.gpgSign false"
-        + " && git config user.email test@example.org");
-    return Optional.of(application);
+    project.initGit();
+    return Optional.of(new ArgoApplication(project, name, repository));
   }
 
-  /** Commits and pushes the project, and waits until Argo CD has applied that commit. */
-  void pushAndAwaitSync() {
+  @Override
+  public void pushAndAwaitSync() {
     String commit = push();
     Wait.until("Argo CD has applied " + commit, () -> {
       JsonNode status = status();
@@ -63,8 +61,8 @@ final class ArgoApplication {
   /**
    * Commits and pushes the project, notifies Argo CD as a webhook would, and returns the commit.
    */
-  String push() {
-    sh("git add -A kafka.yaml deploy && git commit -q --allow-empty -m Deploy");
+  private String push() {
+    String commit = project.commit();
     sh("git push -q '" + repository + "' HEAD:refs/heads/" + name);
     if (isCreated) {
       kubectl("annotate --overwrite application " + name + " argocd.argoproj.io/refresh=normal");
@@ -73,7 +71,7 @@ final class ArgoApplication {
       kubectl("create -f application.yaml");
       isCreated = true;
     }
-    return sh("git rev-parse HEAD").strip();
+    return commit;
   }
 
   /** Returns the {@code status} of the Application. */
@@ -91,8 +89,8 @@ final class ArgoApplication {
     });
   }
 
-  /** Deletes the Application and its branch, but not the objects that it deployed. */
-  void delete() {
+  @Override
+  public void delete() {
     if (isCreated) {
       kubectl("delete application --ignore-not-found " + name);
       sh("git push -q '" + repository + "' :refs/heads/" + name);

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests that users, passwords and ACLs follow Git without a manual step, and prints how long that
- * takes. It deploys with Argo CD if the run has one.
+ * takes. It deploys with Argo CD or Flux if the run has one.
  */
 @OnCluster
 class EverydayChangesE2E {
@@ -38,7 +38,7 @@ class EverydayChangesE2E {
   @Order(10)
   void createsUsersWhoseSecretsCameFirst() throws Throwable {
     site.runScenario(() -> {
-      testCluster.deployWithArgoCd();
+      testCluster.deployWithGitOps();
       site.deploy("""
           nodePools: {kafka: {replicas: 1, %s}}
           provisioner: {undeclaredUsers: revoke}

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * End-to-end test that deletes the namespace of a one-broker cluster, with and without
- * {@code backup.whenLost: restore}. It deploys with Argo CD if the run has one.
+ * {@code backup.whenLost: restore}. It deploys with Argo CD or Flux if the run has one.
  */
 @OnCluster
 class LostClusterE2E {
@@ -50,7 +50,7 @@ class LostClusterE2E {
   @Order(10)
   void backsUpDuringWrites() throws Throwable {
     site.runScenario(() -> {
-      testCluster.deployWithArgoCd();
+      testCluster.deployWithGitOps();
       site.deploy(
           "nodePools: {kafka: {replicas: 1, %s}}".formatted(TestCluster.SMALL_POOL_FIELDS),
           "restore");
@@ -195,7 +195,9 @@ class LostClusterE2E {
     namespace.delete();
     Wait.until("the namespace is gone", () -> !namespaceUid().equals(uid));
     List<String> commands = new ArrayList<>();
-    if (testCluster.argoCd().isEmpty()) {
+    if (testCluster.flux().isPresent()) {
+      testCluster.flux().get().reconcile();
+    } else if (testCluster.argoCd().isEmpty()) {
       testCluster.applyManifests();
       commands.add("kubectl apply");
     } else if (!namespace.exists()) {

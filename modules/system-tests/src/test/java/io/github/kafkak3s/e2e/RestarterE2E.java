@@ -36,7 +36,7 @@ class RestarterE2E {
   void fixesFirstDeploymentThatCrashesOnAllPods() {
     testCluster.runScenario(
         "restarter: first apply crashes on all pods, and its fix", ExpectedRestarts.none(), () -> {
-          testCluster.deployWithArgoCd();
+          testCluster.deployWithGitOps();
           writeKafkaYaml();
           testCluster.deployEdit(WORKING_JVM_OPTIONS, CRASHING_JVM_OPTIONS);
           testCluster.applySecrets();

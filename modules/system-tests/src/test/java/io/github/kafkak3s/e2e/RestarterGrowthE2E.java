@@ -18,7 +18,7 @@ class RestarterGrowthE2E {
   @Order(10)
   void scalesFromOneNodeToThree() {
     testCluster.runScenario("restarter: first apply of one node", ExpectedRestarts.none(), () -> {
-      testCluster.deployWithArgoCd();
+      testCluster.deployWithGitOps();
       testCluster.writeKafkaYaml("""
           version: 4.2.2
           restarter: true

@@ -28,7 +28,7 @@ class RestarterPoolsE2E {
   void deploysThreeNodes() {
     testCluster.runScenario(
         "restarter: first apply of three nodes", ExpectedRestarts.none(), () -> {
-          testCluster.deployWithArgoCd();
+          testCluster.deployWithGitOps();
           testCluster.writeKafkaYaml("""
           version: 4.2.2
           restarter: true
@@ -92,12 +92,7 @@ class RestarterPoolsE2E {
         "restarter: the cluster is stopped and started", ExpectedRestarts.rolling(), () -> {
           testCluster.project().addSpecFields("stopped: true");
           testCluster.deploy();
-          Wait.until(
-              "all pods of the cluster are gone",
-              () -> testCluster
-                  .namespace()
-                  .kubectl("get", "pods", "-l", "kafka-k3s/cluster=kafka", "-o", "name")
-                  .isEmpty());
+          testCluster.awaitStop();
           testCluster.deployEdit("stopped: true", "");
           restarter.awaitEndOfUpdate();
           assertEquals(List.of(), restarter.evictedPods());

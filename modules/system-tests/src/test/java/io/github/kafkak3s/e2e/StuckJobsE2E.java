@@ -31,7 +31,7 @@ class StuckJobsE2E {
   @Order(10)
   void backsUp() throws Throwable {
     site.runScenario(() -> {
-      testCluster.deployWithArgoCd();
+      testCluster.deployWithGitOps();
       site.deploy(
           "restarter: true\nnodePools: {kafka: {replicas: 1, %s}}"
               .formatted(TestCluster.SMALL_POOL_FIELDS),

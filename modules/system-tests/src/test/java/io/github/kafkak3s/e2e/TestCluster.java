@@ -55,7 +55,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   private final PodHistory history = new PodHistory();
   private final Thread removalAtExit = new Thread(this::deleteNamespaces);
   private TestProject project;
-  private Optional<ArgoApplication> argoCd = Optional.empty();
+  private Optional<GitOpsTool> gitOps = Optional.empty();
   private RecordCounts stoppedClientsCount = RecordCounts.NONE;
   private int startedClients;
   private boolean hasFailed;
@@ -125,7 +125,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     if (Boolean.getBoolean("kafka-k3s.e2e.keep")) {
       return false;
     }
-    argoCd.ifPresent(ArgoApplication::delete);
+    gitOps.ifPresent(GitOpsTool::delete);
     namespaces.forEach(TestNamespace::delete);
     return true;
   }
@@ -226,30 +226,39 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   /** Applies the current manifests without regenerating them. */
   void applyManifests() {
-    argoCd.ifPresentOrElse(
-        ArgoApplication::pushAndAwaitSync,
+    gitOps.ifPresentOrElse(
+        GitOpsTool::pushAndAwaitSync,
         () -> project.sh("kubectl apply -k deploy/kafka").outputOrFail());
   }
 
   /**
-   * Makes all later deployments commits that Argo CD applies. If the run has no Argo CD, they still
-   * use kubectl.
+   * Makes all later deployments commits that Flux or Argo CD applies. If the run has neither, they
+   * still use kubectl.
    */
-  void deployWithArgoCd() {
-    argoCd = ArgoApplication.createIfConfigured(project, namespaceName);
-    System.out.println(
-        namespaceName + " is deployed with " + (argoCd.isPresent() ? "Argo CD" : "kubectl"));
+  void deployWithGitOps() {
+    gitOps = FluxKustomization.createIfConfigured(project, namespaceName)
+        .or(() -> ArgoApplication.createIfConfigured(project, namespaceName));
+    System.out.println(namespaceName + " is deployed with "
+        + gitOps.map(tool -> tool.getClass().getSimpleName()).orElse("kubectl"));
   }
 
-  /** Returns the cluster's Application, or empty if the cluster is deployed with kubectl. */
+  /** Returns the cluster's Application, or empty if Argo CD does not deploy the cluster. */
   Optional<ArgoApplication> argoCd() {
-    return argoCd;
+    return gitOps.filter(ArgoApplication.class::isInstance).map(ArgoApplication.class::cast);
   }
 
-  /** Waits until Argo CD has pruned objects such as {@code sts/kafka}, or deletes them itself. */
+  /** Returns the cluster's Kustomization, or empty if Flux does not deploy the cluster. */
+  Optional<FluxKustomization> flux() {
+    return gitOps.filter(FluxKustomization.class::isInstance).map(FluxKustomization.class::cast);
+  }
+
+  /**
+   * Waits until Argo CD or Flux has pruned objects such as {@code sts/kafka}. Without either,
+   * deletes the objects.
+   */
   void prune(String... objects) {
     String names = String.join(" ", objects);
-    if (argoCd.isEmpty()) {
+    if (gitOps.isEmpty()) {
       Wait.until(
           "the admission policy allows deleting " + names,
           () -> !kubectl("delete --ignore-not-found " + names).isEmpty());
@@ -366,6 +375,13 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         return true;
       });
     }
+  }
+
+  /** Waits until a cluster with {@code stopped: true} has no pods. */
+  void awaitStop() {
+    Wait.until(
+        "all pods of the cluster are gone",
+        () -> kubectl("get pods -l kafka-k3s/cluster=kafka -o name").isEmpty());
   }
 
   private List<String> listUnreadyObjects() {

@@ -18,8 +18,11 @@ final class TestProject {
   private static final String PLUGIN_COORDINATES = "io.github.kafkak3s:kafka-k3s-maven-plugin:"
       + System.getProperty("kafka-k3s.e2e.version", "0.1.0-SNAPSHOT");
 
-  private final Path directory;
+  private final Path root;
   private final String kubeconfig;
+
+  /** The directory with kafka.yaml, which is the root unless the module has moved. */
+  private Path directory;
 
   /**
    * Creates a project in a directory.
@@ -27,6 +30,7 @@ final class TestProject {
    * @param kubeconfig the value of KUBECONFIG for all commands
    */
   TestProject(Path directory, String kubeconfig) {
+    this.root = directory;
     this.directory = directory;
     this.kubeconfig = kubeconfig;
   }
@@ -72,6 +76,25 @@ final class TestProject {
     replaceInKafkaYaml("\nspec:\n", "\nspec:\n" + fields.indent(2));
   }
 
+  void initGit() {
+    sh("git init -q -b main && git config user.name test && git config commit.gpgSign false"
+            + " && git config user.email test@example.org")
+        .outputOrFail();
+  }
+
+  /** Commits kafka.yaml and the manifests, and returns the id of the commit. */
+  String commit() {
+    sh("git add -A kafka.yaml deploy && git commit -q --allow-empty -m Deploy").outputOrFail();
+    return sh("git rev-parse HEAD").outputOrFail().strip();
+  }
+
+  /** Moves kafka.yaml and the manifests to a subdirectory, in which all later commands run. */
+  void moveModule(String subdirectory) {
+    sh("mkdir -p " + subdirectory + " && git mv kafka.yaml deploy " + subdirectory)
+        .outputOrFail();
+    directory = directory.resolve(subdirectory);
+  }
+
   /** Runs a goal of the freshly built plugin and returns its log. */
   String mvn(String goal, String... options) {
     return startMvn(goal, options).awaitExit().outputOrFail();
@@ -84,16 +107,20 @@ final class TestProject {
 
   /** Returns the command line that runs a goal of the freshly built plugin. */
   static List<String> mvnCommand(String goal, String... options) {
+    List<String> words = new ArrayList<>(mavenLauncher());
+    words.add(PLUGIN_COORDINATES + ":" + goal);
+    words.addAll(List.of(options));
+    return words;
+  }
+
+  /** Returns the command that starts this build's Maven with this build's local repository. */
+  static List<String> mavenLauncher() {
     String home = System.getProperty("maven.home", "");
     String mvn = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
-    List<String> words = new ArrayList<>(List.of(
-        home.isEmpty() ? mvn : Path.of(home, "bin", mvn).toString(),
-        "-B",
-        "-ntp",
-        PLUGIN_COORDINATES + ":" + goal));
+    List<String> words = new ArrayList<>(
+        List.of(home.isEmpty() ? mvn : Path.of(home, "bin", mvn).toString(), "-B", "-ntp"));
     Optional.ofNullable(System.getProperty("maven.repo.local"))
         .ifPresent(repository -> words.add("-Dmaven.repo.local=" + repository));
-    words.addAll(List.of(options));
     return words;
   }
 
@@ -109,7 +136,7 @@ final class TestProject {
     environment.merge(
         "MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (options, more) -> options + " " + more);
     // Hide the plugin's own Git repository and CI environment from the simulated project.
-    environment.put("GIT_CEILING_DIRECTORIES", directory.getParent().toString());
+    environment.put("GIT_CEILING_DIRECTORIES", root.getParent().toString());
     environment.put("CI", "false");
     return new Command(program);
   }

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 class WorkflowTest {
   private static final String WORKFLOW = ".github/workflows/build.yml";
 
+  /** These classes control the disks or the Flux of tools/lab, so they cannot run on k3d. */
+  private static final List<String> LAB_ONLY_PREFIXES = List.of("Flux", "HungDisk", "PowerCut");
+
   @Test
   void workflowRunsEveryEndToEndClassOnce() throws IOException {
     assertEquals(endToEndClasses(), classesInWorkflow(), "Update the matrix in " + WORKFLOW);
@@ -27,8 +30,7 @@ class WorkflowTest {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith("E2E.java"))
-          // These classes need tools/lab, because k3d cannot lose unsynced writes.
-          .filter(name -> !name.startsWith("PowerCut") && !name.startsWith("HungDisk"))
+          .filter(name -> LAB_ONLY_PREFIXES.stream().noneMatch(name::startsWith))
           .map(name -> name.replace(".java", ""))
           .sorted()
           .toList();
