@@ -76,7 +76,8 @@ jobs:
           - ControllerCertificateE2E
           - CertManagerE2E,CertManagerMutualTlsE2E
           - GatewayE2E
-          - OverloadE2E,LeakingPodsE2E
+          - OverloadE2E
+          - FullHeapE2E,LeakingPodsE2E
         include:
           # Kubernetes 1.37 changes how StatefulSets are updated without the restarter.
           - tests: SecuredE2E,UpgradeE2E

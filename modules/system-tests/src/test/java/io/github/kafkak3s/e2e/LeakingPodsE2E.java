@@ -42,30 +42,13 @@ class LeakingPodsE2E {
       testCluster.startClient(testCluster.namespace(), SECRET);
     });
     testCluster.runScenario("four pods leak connections", ExpectedRestarts.none(), () -> {
-      List<ClientDeployment> leaks =
-          IntStream.range(0, 4).mapToObj(LeakingPodsE2E::startLeak).toList();
-      Wait.until(
-          "the leaks have stalled",
-          () -> leaks.stream()
-              .allMatch(leak -> FaultyClient.findResult(leak.log().lines()).isPresent()));
-      int leaked = leaks.stream()
-          .mapToInt(leak -> FaultyClient.findResult(leak.log().lines()).orElseThrow())
-          .sum();
+      List<FaultyPod> leaks = IntStream.range(0, 4)
+          .mapToObj(number -> FaultyPod.start(testCluster, "leak-" + number, "connections", 10_000))
+          .toList();
+      int leaked = leaks.stream().mapToInt(FaultyPod::awaitResult).sum();
       assertTrue(leaked > 2_300 && leaked <= 2_400, leaked + " connections");
       testCluster.awaitStatus("new clients cannot connect to kafka-");
-      leaks.forEach(ClientDeployment::delete);
+      leaks.forEach(FaultyPod::delete);
     });
-  }
-
-  private static ClientDeployment startLeak(int number) {
-    return ClientDeployment.start(
-        testCluster.project(),
-        testCluster.namespace(),
-        "faulty-" + number,
-        SECRET,
-        FaultyClient.class,
-        "0.0.0.0",
-        "connections",
-        "10000");
   }
 }

@@ -4,21 +4,14 @@ import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.operations.status.model.NodeUsage;
-import io.github.kafkak3s.overload.FaultyClient;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
-import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs faulty clients and heavy load against three brokers of the default size. */
+/** Runs a faulty client, an outage and heavy load against three brokers of the default size. */
 @OnCluster
 class OverloadE2E {
   @RegisterExtension
@@ -36,12 +29,8 @@ class OverloadE2E {
 
   private static final Pattern LOAD_RATE = Pattern.compile("\\(([0-9.]+) MB/sec\\)");
 
-  /** Removes the connection limits, for the last scenario. */
-  private static final String WITHOUT_CONNECTION_LIMITS = "config: {max.connections: 2147483647}";
-
   private static final BackupFixture backups = new BackupFixture(testCluster);
   private static ClientDeployment correctClient;
-  private static int faultyClients;
 
   @Test
   @Order(10)
@@ -68,12 +57,12 @@ class OverloadE2E {
   @Order(30)
   void refusesClientThatLeaksConnections() {
     testCluster.runScenario("leaked connections", ExpectedRestarts.none(), () -> {
-      ClientDeployment leak = startFaultyClient("connections", 10_000);
+      FaultyPod leak = FaultyPod.start(testCluster, "leak", "connections", 10_000);
       // The client's own Admin connections count against the limit of its address.
-      int leaked = awaitResult(leak);
+      int leaked = leak.awaitResult();
       assertTrue(leaked > 2_690 && leaked <= 2_700, leaked + " connections");
 
-      String address = leak.exec("hostname -i").strip();
+      String address = leak.deployment().exec("hostname -i").strip();
       testCluster.awaitStatus("Kafka refuses connections from " + address);
       leak.delete();
     });
@@ -104,85 +93,13 @@ class OverloadE2E {
           correctClient.exec(START_LOAD);
           Wait.until("the load has run for 20 s", () -> loadRates().getCount() >= 4);
           backups.backUp(BROKERS);
-          testCluster.project().addSpecFields(WITHOUT_CONNECTION_LIMITS);
-          testCluster.deployEdit("faulty: {partitions: 1}", "faulty: {partitions: 30}");
+          testCluster.project().addSpecFields("config: {max.connections: 2147483647}");
+          testCluster.deploy();
           testCluster.awaitRollout();
           // This fails if the load has ended early.
           correctClient.exec("kill $(cat /tmp/load.pid)");
           System.out.println("MiB/s in intervals of 5 s: " + loadRates());
         });
-  }
-
-  @Test
-  @Order(60)
-  void reachesSteadyStateWithNewProducerPerRecord() {
-    testCluster.runScenario("a new producer per record", ExpectedRestarts.none(), () -> {
-      ClientDeployment faulty = startFaultyClient("producers", 660_000);
-      List<Long> producerIds = new ArrayList<>();
-      Wait.until("the faulty client has finished", () -> {
-        NodeUsage usage =
-            NodeUsage.parse(namespace().exec("kafka-0", "kafka", "cat /tmp/usage"), Instant.now());
-        long count = usage.producerIds().orElseThrow();
-        if (!producerIds.contains(count)) {
-          producerIds.add(count);
-          System.out.println(Instant.now() + " " + count + " producer ids, heap "
-              + usage.heap().orElseThrow().describe());
-        }
-        return resultOf(faulty).isPresent();
-      });
-      assertEquals(660_000, awaitResult(faulty));
-      assertTrue(Collections.max(producerIds) < 450_000, producerIds::toString);
-      testCluster.awaitStatus("Kafka forgets the idle producers of topic faulty early");
-      faulty.delete();
-    });
-  }
-
-  @Test
-  @Order(70)
-  void recoversFromLeakWithoutConnectionLimits() {
-    testCluster.runScenario(
-        "leaked connections without limits",
-        ExpectedRestarts.none().ignoringRestartsOf(BROKERS),
-        () -> {
-          // One pod may run out of file descriptors before the heaps are full.
-          List<ClientDeployment> leaks = List.of(
-              startFaultyClient("connections", 6_000), startFaultyClient("connections", 6_000));
-          int leaked = leaks.stream().mapToInt(OverloadE2E::awaitResult).sum();
-          leaks.forEach(ClientDeployment::delete);
-          System.out.println(Instant.now() + " the leak of " + leaked + " connections has stopped");
-          testCluster.awaitRollout();
-          String exitCodes = namespace()
-              .kubectl(
-                  "get",
-                  "pods",
-                  "-l=kafka-k3s/node",
-                  "-o=jsonpath={.items[*].status.containerStatuses[0].lastState.terminated.exitCode}");
-          System.out.println(Instant.now() + " all pods are ready after exit codes " + exitCodes);
-          assertTrue(exitCodes.matches("3( 3)*"), "no exit for lack of heap: " + exitCodes);
-        });
-  }
-
-  private static ClientDeployment startFaultyClient(String mistake, int count) {
-    faultyClients++;
-    return ClientDeployment.start(
-        testCluster.project(),
-        namespace(),
-        "faulty-" + faultyClients,
-        SECRET,
-        FaultyClient.class,
-        "0.0.0.0",
-        mistake,
-        Integer.toString(count));
-  }
-
-  /** Waits for the number of repetitions that the brokers have served. */
-  private static int awaitResult(ClientDeployment faulty) {
-    Wait.until("the faulty client has finished", () -> resultOf(faulty).isPresent());
-    return resultOf(faulty).orElseThrow();
-  }
-
-  private static Optional<Integer> resultOf(ClientDeployment faulty) {
-    return FaultyClient.findResult(faulty.log().lines());
   }
 
   private static DoubleSummaryStatistics loadRates() {

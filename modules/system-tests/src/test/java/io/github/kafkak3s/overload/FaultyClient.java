@@ -74,6 +74,9 @@ public final class FaultyClient {
   private static final int REQUESTS_IN_FLIGHT = 100;
   private static final long NO_PRODUCER_ID = -1;
 
+  /** The program cannot re-authenticate, so it reconnects before the broker ends its session. */
+  private static final long SESSION_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
   private final String sourceAddress;
   private final Admin admin;
   private final SSLSocketFactory tls;
@@ -163,7 +166,8 @@ public final class FaultyClient {
     long start = System.currentTimeMillis();
     while (served.get() < count) {
       try (Socket socket = logIn(leader)) {
-        while (served.get() < count) {
+        long sessionEnd = System.currentTimeMillis() + SESSION_MILLIS;
+        while (served.get() < count && System.currentTimeMillis() < sessionEnd) {
           sendRecordsOfNewProducers(socket, count);
           long due = start + served.get() * 1_000L / perSecond;
           TimeUnit.MILLISECONDS.sleep(due - System.currentTimeMillis());
