@@ -67,7 +67,7 @@ jobs:
           - DisasterRecoveryE2E
           - LostClusterE2E
           - StuckJobsE2E,UpgradeGoalE2E
-          - CaRotationE2E
+          - CaRotationE2E,QuickstartE2E
           - EverydayChangesE2E
           - RestarterE2E
           - RestarterPoolsE2E,RestarterGrowthE2E

@@ -6,20 +6,29 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The shell code blocks of a documentation page. */
+/** The code blocks of a documentation page, by default the shell commands. */
 public record Runbook(String page, List<String> blocks) {
   /** Reads a page by its path relative to the repository root. */
   public static Runbook of(String page) throws IOException {
-    return of(page, Files.readString(CaseFiles.repositoryRoot().resolve(page)));
+    return inLanguage(page, "sh");
+  }
+
+  /** Reads the code blocks of a page that are in a language such as {@code yaml}. */
+  public static Runbook inLanguage(String page, String language) throws IOException {
+    return parse(page, Files.readString(CaseFiles.repositoryRoot().resolve(page)), language);
   }
 
   /** Extracts the {@code sh} code blocks from the text of a page. */
   static Runbook of(String page, String text) {
+    return parse(page, text, "sh");
+  }
+
+  private static Runbook parse(String page, String text, String language) {
     List<String> blocks = new ArrayList<>();
     StringBuilder block = null;
     int indent = 0;
     for (String line : text.lines().toList()) {
-      if (block == null && line.strip().equals("```sh")) {
+      if (block == null && line.strip().equals("```" + language)) {
         block = new StringBuilder();
         indent = line.indexOf('`');
       } else if (block != null && line.strip().equals("```")) {

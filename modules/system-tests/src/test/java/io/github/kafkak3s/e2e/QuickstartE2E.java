@@ -1,0 +1,81 @@
+package io.github.kafkak3s.e2e;
+
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.brokers.local.FreePorts;
+import io.github.kafkak3s.loopback.Runbook;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Follows docs/quickstart.md with one Kafka node, up to the deployed cluster and its removal. The
+ * build {@code src/it/quickstart} tests the CI gate.
+ */
+@OnCluster
+class QuickstartE2E {
+  @RegisterExtension
+  static final TestCluster testCluster = TestCluster.inNamespace("quickstart");
+
+  private static final String PAGE = "docs/quickstart.md";
+
+  @Test
+  void deploysClusterConsumesRecordAndCleansUp() throws IOException {
+    Runbook page = Runbook.of(PAGE);
+    generateProject(page);
+    try {
+      assertContainsAll(run(page.findBlock("kubectl apply")), "clients can write");
+      assertContainsAll(runClientThroughForward(page), "Consumed: Hello, Kafka");
+    } finally {
+      // The page says to retry, because the API server applies a deleted policy for a moment.
+      Wait.until("the cluster is removed", () -> {
+        testCluster.project().sh(page.findBlock("kubectl delete -k")).outputOrFail();
+        return true;
+      });
+    }
+    assertFalse(testCluster.namespace().exists());
+  }
+
+  private static void generateProject(Runbook page) throws IOException {
+    TestProject project = testCluster.project();
+    Files.delete(project.directory().resolve("kafka.yaml"));
+    project.write("pom.xml", Runbook.inLanguage(PAGE, "xml").findBlock("<project"));
+    run(page.findBlock("kafka-k3s:init"));
+    project.replaceInKafkaYaml("      replicas: 3", "      replicas: 1");
+    run(page.findBlock("git init"));
+    project.write(
+        "kafka.yaml",
+        project.read("kafka.yaml") + Runbook.inLanguage(PAGE, "yaml").findBlock("topics:"));
+    run(page.findBlock("kafka-k3s:generate\nmvn verify"));
+  }
+
+  private static String runClientThroughForward(Runbook page) throws IOException {
+    TestProject project = testCluster.project();
+    String dependencies = Runbook.inLanguage(PAGE, "xml").findBlock("<dependencies>");
+    project.write("pom.xml", project.read("pom.xml").replace("<build>", dependencies + "<build>"));
+    project.write("Hello.java", Runbook.inLanguage(PAGE, "java").findBlock("class Hello"));
+    run(page.findBlock("copy-dependencies", "mvn kafka-k3s:run\n", ""));
+    try (Command forward =
+        project.startMvn("forward", "-Dkafka-k3s.forward.port=" + FreePorts.reserve())) {
+      Wait.until(
+          "forward is ready",
+          () -> forward.output().contains("Clients can connect with ") || !forward.isAlive());
+      assertTrue(forward.isAlive(), forward::output);
+      return run(page.findBlock("Hello.java", "/run/", "/forward/"));
+    }
+  }
+
+  /** Runs a block of the page with this build's Maven and without the user's Git configuration. */
+  private static String run(String block) {
+    String script = """
+        export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+        git() { command git -c user.name=test -c user.email=test@example.org "$@"; }
+        mvn() { command '%s' "$@"; }
+        %s""".formatted(String.join("' '", TestProject.mavenLauncher()), block);
+    return testCluster.project().start(List.of("sh", "-ec", script)).awaitExit().outputOrFail();
+  }
+}
