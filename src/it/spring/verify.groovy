@@ -36,9 +36,16 @@ def first = withRun('run-1.log') { await ->
   await('Nothing was applied')
   team.text = team.text.replace('partitons', 'partitions')
   await('Topics and users match')
+  def lockOut = new ProcessBuilder(new File(System.getProperty('java.home'), 'bin/java').path, '-XX:TieredStopAtLevel=1',
+      '@target/kafka-k3s/run/classpath', 'LockOut.java', 'target/kafka-k3s/run/client.properties', 'billing')
+      .directory(basedir).redirectErrorStream(true).start()
+  def lockOutLog = lockOut.text
+  assert lockOut.waitFor() == 0: lockOutLog
 }
 assert first.contains('+ topic billing.refunds')
 assert !first.contains('restart this goal')
 def second = withRun('run-2.log') { assert client.text == firstClient }
 assert second.contains('Reusing the disks') && !second.contains('create topic')
+// A manual deny rule causes a warning, and the disks are kept.
+assert second =~ /WARNING.*Kafka does not match kafka.yaml/ && second.contains('has deny rules that are not declared') && !second.contains('Starting with empty disks')
 true
