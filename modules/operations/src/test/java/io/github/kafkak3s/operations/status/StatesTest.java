@@ -3,6 +3,8 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
@@ -11,6 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +40,9 @@ class StatesTest {
           + " log: '[2026-12-20 18:36:04,444] INFO Kafka Server started',"
           + " events: [{reason: Unhealthy, time: '2026-12-20T18:44:50Z',"
           + " message: 'Readiness probe failed: %1$s copies 6 of 56 partitions'}]}");
+
+  /** Matches a jar in a ConfigMap. The group ends after the first 300 bytes. */
+  private static final Pattern JAR_ENTRY = Pattern.compile("(\\.jar: UEsD\\S{396})\\S+");
 
   /** The bundles by name. Hundreds of states share a few bundles, which are slow to compile. */
   private static final Map<String, CommittedManifests> BUNDLES = new HashMap<>();
@@ -155,6 +161,19 @@ class StatesTest {
             ? ScaledBundles.compileToDirectory(name)
             : Files.exists(own) ? own : GoldenBundles.compileToDirectory(name);
     };
-    return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
+    return CommittedManifests.find(copyWithTruncatedJars(deploy), "deploy", new Findings())
+        .get(0);
+  }
+
+  /**
+   * Returns an in-memory copy of a bundle. {@code status} does not open the jars, but they are most
+   * of the text that it would parse for each state.
+   */
+  private static Path copyWithTruncatedJars(Path deploy) throws IOException {
+    Map<String, String> files = CaseFiles.readFiles(deploy);
+    files.replaceAll((name, text) -> JAR_ENTRY.matcher(text).replaceAll("$1"));
+    Path copy = Jimfs.newFileSystem(Configuration.unix()).getPath("/deploy");
+    CaseFiles.replaceContents(copy, files);
+    return copy;
   }
 }
