@@ -51,6 +51,13 @@
     <tests.excluded>slow,all-releases,cluster</tests.excluded>
     <!-- The limit for each test method. It only ends tests that hang. -->
     <tests.timeout>20m</tests.timeout>
+    <!-- The JIT compiler options of the test JVMs, which run for a few minutes at most. The optimizing compiler pays off only in
+         the hottest code, such as parsing and hashing, so its thresholds are raised and all other code runs without profiling. -->
+    <tests.jit>
+      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000
+      -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
+      -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls -XX:-C1ProfileVirtualCalls
+    </tests.jit>
     <!-- Set by the coverage profile. -->
     <coverage.agent/>
   </properties>
@@ -184,9 +191,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- An unusual locale exposes code that depends on the default locale. Test JVMs are too short-lived
-                 to gain from the optimizing JIT compiler. -->
-            <argLine>@{coverage.agent} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+            <!-- An unusual locale exposes code that depends on the default locale. -->
+            <argLine>@{coverage.agent} -XX:+UseSerialGC ${tests.jit} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
             <forkCount>${surefire.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <groups>${tests.included}</groups>
