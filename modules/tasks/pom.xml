@@ -137,7 +137,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <argLine>-Xmx512m -XX:TieredStopAtLevel=${kafka-k3s.fuzz.jit} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
+              <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=${kafka-k3s.fuzz.jit} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
               <includes>
                 <include>**/*Fuzz.java</include>
               </includes>
