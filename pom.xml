@@ -332,6 +332,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- With the slow profile: leaves out the tests that repeat the subject of a faster test at a larger scale. -->
+      <id>short</id>
+      <properties>
+        <tests.excluded>weekly,all-releases,cluster</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
       <!-- Only the tests that start real brokers of every supported Kafka release line. -->
       <id>all-releases</id>
       <properties>

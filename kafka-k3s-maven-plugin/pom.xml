@@ -269,6 +269,12 @@
       </properties>
     </profile>
     <profile>
+      <id>short</id>
+      <properties>
+        <builds.excluded>adoption/pom.xml,killed/pom.xml</builds.excluded>
+      </properties>
+    </profile>
+    <profile>
       <id>cluster</id>
       <build>
         <plugins>

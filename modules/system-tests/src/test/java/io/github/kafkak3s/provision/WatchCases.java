@@ -79,7 +79,7 @@ final class WatchCases {
         inNewPod("creates no user in a rebuilt cluster before the restore", this::awaitsRecovery),
         inNewPod("deletes an absent topic only once", this::keepsReappearedTopic),
         inNewPod("only revokes access and sets passwords while paused", this::pausesCorrections),
-        inNewPod("writes and logs nothing in 100 passes without a difference", this::staysQuiet),
+        inNewPod("writes and logs nothing in passes without a difference", this::staysQuiet),
         inNewPod("revokes undeclared users only on request", this::revokesUndeclaredUsers));
   }
 
@@ -348,7 +348,7 @@ final class WatchCases {
     }
     pod.restartContainer();
 
-    pod.awaitPasses(100);
+    pod.awaitPasses(Integer.getInteger("kafka-k3s.idlePasses", 100));
     assertEquals(
         List.of(Provision.APPLIED_MESSAGE, Provision.SETTLED_MESSAGE),
         Files.readAllLines(pod.resolve("log")));

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Runs seeded sequences of events. tools/README.md describes the system properties. */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
@@ -37,22 +37,33 @@ class RandomSequencesTest {
       "RESTORE_BOTH,WRITE,REVOKE_USER,KILL_JOB,DELETE_TOPIC,REVERT,REMOVE_RESTORE,RUN_JOBS,DELETE_TOPIC,REVEAL_REPOSITORY,WRITE,LOSE_DISK");
 
   @Test
-  void noSequenceBreaksAnInvariant() throws Exception {
+  void noRandomSequenceBreaksAnInvariant() throws Exception {
+    assertInvariantsHold(selectedSequences());
+  }
+
+  @Tag("weekly")
+  @Test
+  @DisabledIfSystemProperty(named = PROPERTY + ".replay", matches = ".+")
+  void sequencesThatFoundBugsBreakNoInvariant() throws Exception {
+    assertInvariantsHold(REGRESSIONS);
+  }
+
+  private static void assertInvariantsHold(List<String> sequences) throws Exception {
     Path directory = Files.createTempDirectory(
         Files.createDirectories(Path.of("target", "sequences").toAbsolutePath()), "run-");
-    List<String> arguments = new ArrayList<>(sequences());
+    List<String> arguments = new ArrayList<>(sequences);
     arguments.add(0, System.getProperty(PROPERTY + ".shrink", "false"));
     BrokerJvm.run(SequenceRunner.class, directory, arguments);
   }
 
-  private static List<String> sequences() {
+  private static List<String> selectedSequences() {
     String replay = System.getProperty(PROPERTY + ".replay");
     if (replay != null) {
       return List.of(replay.split("/"));
     }
     int first = Integer.getInteger(PROPERTY + ".seed", 1);
-    Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 2))
-        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)));
-    return Stream.concat(REGRESSIONS.stream(), random).toList();
+    return IntStream.range(first, first + Integer.getInteger(PROPERTY, 2))
+        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)))
+        .toList();
   }
 }
