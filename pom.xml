@@ -327,10 +327,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- With the slow profile: leaves out the tests that repeat the subject of a faster test at a larger scale. -->
+      <!-- With the slow profile: leaves out the tests that belong to the full CI run (tools/README.md). -->
       <id>short</id>
       <properties>
-        <tests.excluded>weekly,all-releases,cluster</tests.excluded>
+        <tests.excluded>full,all-releases,cluster</tests.excluded>
       </properties>
     </profile>
     <profile>

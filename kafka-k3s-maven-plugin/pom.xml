@@ -271,7 +271,7 @@
     <profile>
       <id>short</id>
       <properties>
-        <builds.excluded>adoption/pom.xml,killed/pom.xml</builds.excluded>
+        <builds.excluded>adoption/pom.xml,killed/pom.xml,local/pom.xml</builds.excluded>
       </properties>
     </profile>
     <profile>

@@ -43,21 +43,6 @@ jobs:
           RELEASE: ${{ matrix.release }}
         run: .ci/all-releases "-Dkafka-k3s.releases=$RELEASE"
 
-  full:
-    name: All slow tests and fuzzers
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - run: .ci/run --full --skip-e2e
-
   maven-versions:
     name: Integration tests on other Maven versions
     runs-on: ubuntu-24.04

@@ -30,7 +30,7 @@ jobs:
             17
           cache: maven
       # The end-to-end tests have their own jobs.
-      - run: .ci/run --skip-e2e
+      - run: .ci/run --full --skip-e2e
 
   platforms:
     name: README commands and goals (${{ matrix.os }})

@@ -17,6 +17,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -24,12 +26,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a YAML formatter changes nothing. {@code -Dkafka-k3s.seed} selects other formats. */
+/**
+ * Tests that a YAML formatter changes nothing. {@code -Dkafka-k3s.seed} selects other formats and
+ * another sample.
+ */
 class ReformattedBundlesTest {
   private static final long SEED = Long.getLong("kafka-k3s.seed", 1);
+  private static final int SAMPLE_SIZE = 20;
 
   @TempDir
   private Path project;
@@ -41,25 +48,39 @@ class ReformattedBundlesTest {
       Set<String> messages) {}
 
   @TestFactory
-  Stream<DynamicTest> formattingChangesNeitherPlanNorNextOutput() throws IOException {
-    return ReleasedBundle.all()
-        .map(each -> each.toDynamicTest(() -> {
-          Random random = new Random(SEED * 31 + each.toString().hashCode());
-          Map<String, String> files = writeReleasedProject(each, project);
-          Path kafkaYaml = project.resolve("kafka.yaml");
-          Files.writeString(kafkaYaml, editRandomly(Files.readString(kafkaYaml), random));
-          Outcome expected = generate();
+  Stream<DynamicTest> formattingDoesNotAffectSampleOfBundles() throws IOException {
+    List<ReleasedBundle> bundles = new ArrayList<>(ReleasedBundle.all().toList());
+    Collections.shuffle(bundles, new Random(SEED));
+    return bundles.stream().limit(SAMPLE_SIZE).map(this::toTest);
+  }
 
-          RandomYamlFormatter formatter = new RandomYamlFormatter(random);
-          files.replaceAll((name, text) -> name.endsWith(".yaml") ? formatter.format(text) : text);
-          CaseFiles.replaceContents(project.resolve("deploy"), files);
+  @Tag("slow")
+  @Tag("full")
+  @TestFactory
+  Stream<DynamicTest> formattingDoesNotAffectAnyBundle() throws IOException {
+    return ReleasedBundle.all().map(this::toTest);
+  }
 
-          Outcome actual = generate();
-          assertEquals(expected.effects(), actual.effects());
-          assertEquals(expected.steps(), actual.steps());
-          assertEquals(expected.messages(), actual.messages());
-          assertEquals(expected.output(), actual.output());
-        }));
+  private DynamicTest toTest(ReleasedBundle bundle) {
+    return bundle.toDynamicTest(() -> assertSamePlanAndOutputAfterFormatting(bundle));
+  }
+
+  private void assertSamePlanAndOutputAfterFormatting(ReleasedBundle bundle) throws IOException {
+    Random random = new Random(SEED * 31 + bundle.toString().hashCode());
+    Map<String, String> files = writeReleasedProject(bundle, project);
+    Path kafkaYaml = project.resolve("kafka.yaml");
+    Files.writeString(kafkaYaml, editRandomly(Files.readString(kafkaYaml), random));
+    Outcome expected = generate();
+
+    RandomYamlFormatter formatter = new RandomYamlFormatter(random);
+    files.replaceAll((name, text) -> name.endsWith(".yaml") ? formatter.format(text) : text);
+    CaseFiles.replaceContents(project.resolve("deploy"), files);
+
+    Outcome actual = generate();
+    assertEquals(expected.effects(), actual.effects());
+    assertEquals(expected.steps(), actual.steps());
+    assertEquals(expected.messages(), actual.messages());
+    assertEquals(expected.output(), actual.output());
   }
 
   private static String editRandomly(String text, Random random) {

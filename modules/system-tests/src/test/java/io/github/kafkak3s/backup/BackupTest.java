@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
-@Tag("weekly")
+@Tag("full")
 class BackupTest {
   @TestFactory
   Stream<DynamicTest> backupAndRestore() {

@@ -41,7 +41,7 @@ class RandomSequencesTest {
     assertInvariantsHold(selectedSequences());
   }
 
-  @Tag("weekly")
+  @Tag("full")
   @Test
   @DisabledIfSystemProperty(named = PROPERTY + ".replay", matches = ".+")
   void sequencesThatFoundBugsBreakNoInvariant() throws Exception {
