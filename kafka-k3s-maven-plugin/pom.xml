@@ -40,6 +40,8 @@
   </prerequisites>
 
   <properties>
+    <!-- These test classes are too short to gain from the optimizing JIT compiler. -->
+    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
     <builds.included>*/pom.xml,init,quickstart</builds.included>

@@ -13,16 +13,6 @@
   <artifactId>kafka-k3s-compiler</artifactId>
   <description>Compiles kafka.yaml into a bundle.</description>
 
-  <properties>
-    <!-- These tests parse and hash YAML for minutes. Use the optimizing JIT compiler for the hottest code only: raise its
-         thresholds, and do not profile branches and calls. -->
-    <tests.jit>
-      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000
-      -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
-      -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls -XX:-C1ProfileVirtualCalls
-    </tests.jit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.kafkak3s</groupId>
