@@ -71,7 +71,8 @@ public final class CaseFiles {
         .resolve(program + ".jar");
   }
 
-  private static List<Path> moduleDirectories() {
+  /** Returns the directories under {@code modules}, sorted, and then the plugin module. */
+  public static List<Path> moduleDirectories() {
     try (Stream<Path> modules = Files.list(ROOT.resolve("modules"))) {
       return Stream.concat(modules.sorted(), Stream.of(ROOT.resolve("kafka-k3s-maven-plugin")))
           .toList();
