@@ -44,6 +44,8 @@
     <skipTests>false</skipTests>
     <!-- -DskipTests also skips the builds in src/it. -->
     <invoker.skip>${skipTests}</invoker.skip>
+    <!-- The integration tests of the example start brokers, so they belong to the slow profile. -->
+    <skipITs>true</skipITs>
     <surefire.forks>2</surefire.forks>
     <!-- With -am, most modules do not contain the class that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -347,7 +349,7 @@
 
   <profiles>
     <profile>
-      <!-- Selecting any other profile leaves the example out of the build. -->
+      <!-- Selecting any other profile except slow leaves the example out of the build. -->
       <id>example</id>
       <activation>
         <activeByDefault>true</activeByDefault>
@@ -357,9 +359,13 @@
       </modules>
     </profile>
     <profile>
-      <!-- Only the slow tests: real brokers, killed processes and hostile inputs. -->
+      <!-- The tests that "mvn verify" leaves out: those that start brokers or other child processes, and exhaustive cases. -->
       <id>slow</id>
+      <modules>
+        <module>example-project</module>
+      </modules>
       <properties>
+        <skipITs>${skipTests}</skipITs>
         <tests.included>slow</tests.included>
         <tests.excluded>all-releases,cluster</tests.excluded>
       </properties>

@@ -3,7 +3,8 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The parent only manages versions, including the plugin's. In your own project, declare them here. -->
+  <!-- The parent manages versions, including the plugin's. In your own project, declare them here. It also skips the
+       integration tests and their brokers, unless you run "mvn -Pslow verify". -->
   <parent>
     <groupId>io.github.kafkak3s</groupId>
     <artifactId>kafka-k3s-parent</artifactId>
@@ -16,9 +17,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Without this, Failsafe 3.6.0 and later would run the integration tests despite -DskipTests. -->
-    <skipTests>false</skipTests>
-    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <dependencies>

@@ -44,8 +44,10 @@
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
-    <builds.included>*/pom.xml,init,quickstart</builds.included>
-    <builds.excluded>adoption/pom.xml,quarkus/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.excluded>
+    <!-- The builds in src/it that "mvn verify" runs. The slow profile runs the others. -->
+    <builds.quick>loaded-classes/pom.xml,quickstart,smallest/pom.xml</builds.quick>
+    <builds.included>${builds.quick}</builds.included>
+    <builds.excluded/>
   </properties>
 
   <dependencies>
@@ -234,8 +236,13 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The tests and the goals run Git. Hide the user's settings, such as commit signing, hooks and ignored files. -->
           <environmentVariables>
+            <!-- The goals must behave the same in CI and on a laptop. -->
+            <CI>false</CI>
+            <GITHUB_ACTIONS>false</GITHUB_ACTIONS>
+            <GITHUB_BASE_REF/>
+            <GITHUB_EVENT_PATH/>
+            <!-- The tests and the goals run Git. Hide the user's settings, such as commit signing, hooks and ignored files. -->
             <GIT_CONFIG_GLOBAL>/dev/null</GIT_CONFIG_GLOBAL>
             <GIT_CONFIG_NOSYSTEM>1</GIT_CONFIG_NOSYSTEM>
             <XDG_CONFIG_HOME>${project.build.directory}/no-user-config</XDG_CONFIG_HOME>
@@ -263,11 +270,11 @@
 
   <profiles>
     <profile>
-      <!-- The builds in src/it that start brokers. -->
       <id>slow</id>
       <properties>
-        <builds.included>adoption/pom.xml,killed/pom.xml,local/pom.xml,rehearse/pom.xml,spring/pom.xml</builds.included>
-        <builds.excluded/>
+        <builds.included>*/pom.xml,init</builds.included>
+        <!-- The weekly workflow runs the Quarkus build. -->
+        <builds.excluded>${builds.quick},quarkus/pom.xml</builds.excluded>
       </properties>
     </profile>
     <profile>

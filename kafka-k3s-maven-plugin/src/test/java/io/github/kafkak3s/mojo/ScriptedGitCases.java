@@ -1,8 +1,6 @@
 package io.github.kafkak3s.mojo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,29 +49,6 @@ abstract class ScriptedGitCases extends GitProjectCases {
       init() { git init -q -b main; echo target > .gitignore; }
       commit() { git add -A; git commit -q --allow-empty -m Change; }
       """;
-
-  /** The log and the failure message of a goal. */
-  record Outcome(boolean hasPassed, String output) {
-    Outcome passed() {
-      assertTrue(hasPassed, output);
-      return this;
-    }
-
-    Outcome failed() {
-      assertFalse(hasPassed, output);
-      return this;
-    }
-
-    Outcome prints(String text) {
-      assertTrue(output.contains(text), output);
-      return this;
-    }
-
-    Outcome omits(String text) {
-      assertFalse(output.contains(text), output);
-      return this;
-    }
-  }
 
   /** Runs a script, which can call {@code init} and {@code commit}, and returns its output. */
   String shell(String path, String script) throws Exception {

@@ -1,14 +1,13 @@
 package io.github.kafkak3s.compiler;
 
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.compileProject;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.editKafkaYaml;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.readCommittedBundles;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.writeReleasedProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.compileProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.editKafkaYaml;
+import static io.github.kafkak3s.compiler.ReleasedProjects.readCommittedBundles;
+import static io.github.kafkak3s.compiler.ReleasedProjects.writeReleasedProject;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.ReleasedBundlesTest.ReleasedBundle;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.CommittedTopics;
@@ -42,6 +41,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,13 +58,22 @@ class PreviousBundleTest {
 
   @TestFactory
   Stream<DynamicTest> readsBackUpgradedBundlesOfAllReleases() throws IOException {
-    Random random = new Random(1);
-    return ReleasedBundle.all()
-        .map(each -> each.toDynamicTest(() -> {
-          writeReleasedProject(each, project);
-          UpgradeScope scope = UpgradeScope.values()[random.nextInt(UpgradeScope.values().length)];
-          assertReadsBack(compileProject(project, CompileOptions.upgrading(scope)));
-        }));
+    return ReleasedBundle.sample()
+        .map(each -> each.toDynamicTest(() -> assertReadsBackAfterUpgrade(each)));
+  }
+
+  @Tag("slow")
+  @TestFactory
+  Stream<DynamicTest> readsBackOtherUpgradedBundles() throws IOException {
+    return ReleasedBundle.allExceptSample()
+        .map(each -> each.toDynamicTest(() -> assertReadsBackAfterUpgrade(each)));
+  }
+
+  private void assertReadsBackAfterUpgrade(ReleasedBundle bundle) throws IOException {
+    Random random = new Random(bundle.toString().hashCode());
+    writeReleasedProject(bundle, project);
+    UpgradeScope scope = UpgradeScope.values()[random.nextInt(UpgradeScope.values().length)];
+    assertReadsBack(compileProject(project, CompileOptions.upgrading(scope)));
   }
 
   @Test

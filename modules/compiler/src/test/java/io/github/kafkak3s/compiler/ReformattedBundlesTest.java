@@ -1,11 +1,10 @@
 package io.github.kafkak3s.compiler;
 
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.readCommittedBundles;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.writeReleasedProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.readCommittedBundles;
+import static io.github.kafkak3s.compiler.ReleasedProjects.writeReleasedProject;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.ReleasedBundlesTest.ReleasedBundle;
 import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
@@ -17,8 +16,6 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -30,13 +27,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that a YAML formatter changes nothing. {@code -Dkafka-k3s.seed} selects other formats and
- * another sample.
- */
+/** Tests that a YAML formatter changes nothing. {@code -Dkafka-k3s.seed} selects other formats. */
 class ReformattedBundlesTest {
   private static final long SEED = Long.getLong("kafka-k3s.seed", 1);
-  private static final int SAMPLE_SIZE = 20;
 
   @TempDir
   private Path project;
@@ -49,16 +42,14 @@ class ReformattedBundlesTest {
 
   @TestFactory
   Stream<DynamicTest> formattingDoesNotAffectSampleOfBundles() throws IOException {
-    List<ReleasedBundle> bundles = new ArrayList<>(ReleasedBundle.all().toList());
-    Collections.shuffle(bundles, new Random(SEED));
-    return bundles.stream().limit(SAMPLE_SIZE).map(this::toTest);
+    return ReleasedBundle.sample().map(this::toTest);
   }
 
   @Tag("slow")
   @Tag("full")
   @TestFactory
-  Stream<DynamicTest> formattingDoesNotAffectAnyBundle() throws IOException {
-    return ReleasedBundle.all().map(this::toTest);
+  Stream<DynamicTest> formattingDoesNotAffectOtherBundles() throws IOException {
+    return ReleasedBundle.allExceptSample().map(this::toTest);
   }
 
   private DynamicTest toTest(ReleasedBundle bundle) {

@@ -1,44 +1,48 @@
 package io.github.kafkak3s.compiler;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.github.kafkak3s.compiler.ReleasedBundle.ADMISSION_POLICY_CASE;
+import static io.github.kafkak3s.compiler.ReleasedBundle.BACKUP_CASE;
+import static io.github.kafkak3s.compiler.ReleasedBundle.END_TO_END_CASE;
+import static io.github.kafkak3s.compiler.ReleasedBundle.PATCHED_VARIABLE_CASE;
+import static io.github.kafkak3s.compiler.ReleasedBundle.SEVERAL_POOLS_CASE;
+import static io.github.kafkak3s.compiler.ReleasedBundle.UNATTENDED_CASE;
+import static io.github.kafkak3s.compiler.ReleasedProjects.DEFAULTS_ANNOTATION_PREFIX;
+import static io.github.kafkak3s.compiler.ReleasedProjects.NOTES_FILE;
+import static io.github.kafkak3s.compiler.ReleasedProjects.OVERRIDDEN_VARIABLE_MESSAGE;
+import static io.github.kafkak3s.compiler.ReleasedProjects.compileProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.compileToFiles;
+import static io.github.kafkak3s.compiler.ReleasedProjects.editKafkaYaml;
+import static io.github.kafkak3s.compiler.ReleasedProjects.readCommittedBundles;
+import static io.github.kafkak3s.compiler.ReleasedProjects.writeReleasedProject;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.Upgrades;
-import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,82 +54,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * fixtures are stored in full, and the others as one checksum file per defaults version.
  */
 class ReleasedBundlesTest {
-  /**
-   * The name of the file that holds the compiler's console notes in tests. It is not part of a
-   * bundle.
-   */
-  private static final String NOTES_FILE = "notes.txt";
-
-  /** The name of the test case that has the first version of the admission policy. */
-  private static final String ADMISSION_POLICY_CASE = "admission-policy";
-
-  /**
-   * The name of the test case in which a patch sets a variable that the container's command also
-   * sets.
-   */
-  private static final String PATCHED_VARIABLE_CASE = "patched-variable";
-
-  private static final String END_TO_END_CASE = "end-to-end";
-
-  private static final String BACKUP_CASE = "backup";
-  private static final String UNATTENDED_CASE = "unattended";
-  private static final String SEVERAL_POOLS_CASE = "several-pools";
-
-  private static final String OVERRIDDEN_VARIABLE_MESSAGE =
-      "the patched environment variable KAFKA_OPTS has no effect, because the command of the"
-          + " container \"kafka\" overrides it";
-
-  private static final String DEFAULTS_ANNOTATION_PREFIX = "    kafka-k3s/defaults: \"";
 
   private static final String READINESS_SCRIPT_KEY = "\n  in-sync.sh: |";
 
-  /** The files of the fixtures whose checksums have been verified. */
-  private static final Map<ReleasedBundle, Map<String, String>> RECONSTRUCTED = new HashMap<>();
-
   @TempDir
   private Path project;
-
-  /** A bundle as a released plugin generated it: one test case at one defaults version. */
-  record ReleasedBundle(String name, Level level) {
-    static Stream<ReleasedBundle> all() throws IOException {
-      return CaseFiles.cases("released").stream()
-          .map(directory -> directory.getFileName().toString())
-          .flatMap(name -> Stream.of(Level.values())
-              .map(level -> new ReleasedBundle(name, level))
-              .filter(each -> Files.exists(each.checksumFile()) || each.isStoredInFull()));
-    }
-
-    Path directory() {
-      return CaseFiles.groupDirectory("released").resolve(name);
-    }
-
-    Path checksumFile() {
-      return directory().resolve("level-" + level.number() + ".sha256");
-    }
-
-    /**
-     * Returns whether the fixture stores the full files for this defaults version, rather than only
-     * checksums.
-     */
-    private boolean isStoredInFull() {
-      Level whole = switch (name) {
-        case ADMISSION_POLICY_CASE -> Level.IN_SYNC_READINESS;
-        case PATCHED_VARIABLE_CASE, "drill" -> Level.READINESS_AGENT;
-        case END_TO_END_CASE -> Level.CERTIFICATE_RELOAD;
-        case BACKUP_CASE, SEVERAL_POOLS_CASE -> Level.PROGRAM_CONFIG_MAPS;
-        case UNATTENDED_CASE, "backup-without-topics", "upgrade", "memory", "overload" ->
-          Level.LIVE_READINESS;
-        case "limits", "power-cut" -> Level.OVERLOAD_PROTECTION;
-        case "lost-server", "synced-restore" -> Level.DISK_FAILURES;
-        default -> Level.INITIAL;
-      };
-      return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
-    }
-
-    DynamicTest toDynamicTest(Executable test) {
-      return dynamicTest(name + " at level " + level.number(), test);
-    }
-  }
 
   @TestFactory
   Stream<DynamicTest> pluginUpgradeLeavesBundlesUnchanged() throws IOException {
@@ -146,25 +79,33 @@ class ReleasedBundlesTest {
    */
   @TestFactory
   Stream<DynamicTest> generateAdoptsDefaultsThatNeedNoRestart() throws IOException {
-    return ReleasedBundle.all()
-        .map(each -> each.toDynamicTest(() -> {
-          Path copy = project.resolve(each.name() + each.level());
-          SortedMap<String, String> released = writeReleasedProject(each, copy);
-          SortedMap<String, String> renewed =
-              GoldenBundles.outputFiles(compileProject(copy, CompileOptions.GENERATE));
-          renewed.remove(NOTES_FILE);
-          ObjectSizes.assertApplicable(renewed);
-          List<String> changed = changedFiles(released, renewed);
-          int level = each.level().number();
-          assertEquals(level >= 3 && level <= 5, !changed.isEmpty());
-          assertTrue(
-              changed.stream().allMatch(name -> name.endsWith("-configmap.yaml")),
-              changed::toString);
-          CaseFiles.replaceContents(copy.resolve("deploy"), renewed);
-          SortedMap<String, String> again = compileToFiles(copy);
-          again.remove(NOTES_FILE);
-          assertEquals(renewed, again);
-        }));
+    return ReleasedBundle.sample()
+        .map(each -> each.toDynamicTest(() -> assertAdoptsDefaultsThatNeedNoRestart(each)));
+  }
+
+  @Tag("slow")
+  @TestFactory
+  Stream<DynamicTest> generateAdoptsDefaultsThatNeedNoRestartInOtherBundles() throws IOException {
+    return ReleasedBundle.allExceptSample()
+        .map(each -> each.toDynamicTest(() -> assertAdoptsDefaultsThatNeedNoRestart(each)));
+  }
+
+  private void assertAdoptsDefaultsThatNeedNoRestart(ReleasedBundle bundle) throws IOException {
+    Path copy = project.resolve(bundle.name() + bundle.level());
+    SortedMap<String, String> released = writeReleasedProject(bundle, copy);
+    SortedMap<String, String> renewed =
+        GoldenBundles.outputFiles(compileProject(copy, CompileOptions.GENERATE));
+    renewed.remove(NOTES_FILE);
+    ObjectSizes.assertApplicable(renewed);
+    List<String> changed = changedFiles(released, renewed);
+    int level = bundle.level().number();
+    assertEquals(level >= 3 && level <= 5, !changed.isEmpty());
+    assertTrue(
+        changed.stream().allMatch(name -> name.endsWith("-configmap.yaml")), changed::toString);
+    CaseFiles.replaceContents(copy.resolve("deploy"), renewed);
+    SortedMap<String, String> again = compileToFiles(copy);
+    again.remove(NOTES_FILE);
+    assertEquals(renewed, again);
   }
 
   /** A shorter pause lets a pod become a leader while clients still have its old IP address. */
@@ -183,48 +124,55 @@ class ReleasedBundlesTest {
 
   @TestFactory
   Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
-    return ReleasedBundle.all()
+    return ReleasedBundle.sample()
         .filter(each -> each.level() != Upgrades.NEWEST.level())
-        .map(each -> each.toDynamicTest(() -> {
-          Path copy = project.resolve(each.name() + each.level());
-          SortedMap<String, String> released = writeReleasedProject(each, copy);
-          Level reached = Upgrades.newestLevelReachableFrom(each.level());
-          editKafkaYaml(
-              copy,
-              text -> text.replaceAll("(?m)^ +restart: .*\n", "")
-                  .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
-          Compilation next = compileProject(copy);
-          Findings breaking = new Findings();
-          Transitions.compareBundles(
-              readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
-          assertFalse(breaking.hasErrors(), () -> breaking.sorted().toString());
-          SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
-          String notes = moved.remove(NOTES_FILE);
-          ObjectSizes.assertApplicable(moved);
-          assertEquals(
-              countEnvironments(copy),
-              Pattern.compile(
-                      VersionSelector.describeChanges(each.level(), reached), Pattern.LITERAL)
-                  .matcher(notes)
-                  .results()
-                  .count());
-          assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
-          // The readiness script must be kept, because pods that have not restarted yet still run
-          // it.
-          released.forEach((name, text) -> assertTrue(
-              !text.contains(READINESS_SCRIPT_KEY)
-                  || moved.get(name).contains(READINESS_SCRIPT_KEY),
-              name));
-          CaseFiles.replaceContents(copy.resolve("deploy"), moved);
-          SortedMap<String, String> again = compileToFiles(copy);
-          again.remove(NOTES_FILE);
-          assertEquals(moved, again);
-        }));
+        .map(each -> each.toDynamicTest(() -> assertFullRestartAdoptsNewestDefaults(each)));
+  }
+
+  @Tag("slow")
+  @TestFactory
+  Stream<DynamicTest> fullRestartAdoptsNewestDefaultsInOtherBundles() throws IOException {
+    return ReleasedBundle.allExceptSample()
+        .filter(each -> each.level() != Upgrades.NEWEST.level())
+        .map(each -> each.toDynamicTest(() -> assertFullRestartAdoptsNewestDefaults(each)));
+  }
+
+  private void assertFullRestartAdoptsNewestDefaults(ReleasedBundle bundle) throws IOException {
+    Path copy = project.resolve(bundle.name() + bundle.level());
+    SortedMap<String, String> released = writeReleasedProject(bundle, copy);
+    Level reached = Upgrades.newestLevelReachableFrom(bundle.level());
+    editKafkaYaml(
+        copy,
+        text -> text.replaceAll("(?m)^ +restart: .*\n", "")
+            .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+    Compilation next = compileProject(copy);
+    Findings breaking = new Findings();
+    Transitions.compareBundles(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
+    assertFalse(breaking.hasErrors(), () -> breaking.sorted().toString());
+    SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
+    String notes = moved.remove(NOTES_FILE);
+    ObjectSizes.assertApplicable(moved);
+    assertEquals(
+        countEnvironments(copy),
+        Pattern.compile(VersionSelector.describeChanges(bundle.level(), reached), Pattern.LITERAL)
+            .matcher(notes)
+            .results()
+            .count());
+    assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
+    // The readiness script must be kept, because pods that have not restarted yet still run
+    // it.
+    released.forEach((name, text) -> assertTrue(
+        !text.contains(READINESS_SCRIPT_KEY) || moved.get(name).contains(READINESS_SCRIPT_KEY),
+        name));
+    CaseFiles.replaceContents(copy.resolve("deploy"), moved);
+    SortedMap<String, String> again = compileToFiles(copy);
+    again.remove(NOTES_FILE);
+    assertEquals(moved, again);
   }
 
   @Test
   void partialRestartKeepsDefaults() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject("dedicated");
+    SortedMap<String, String> before = writeFirstRelease("dedicated");
     editKafkaYaml(project, text -> text.replace("size: 20Gi}", "size: 20Gi}, heap: 400m"));
     SortedMap<String, String> after = compileToFiles(project);
     assertEquals(List.of("orders/orders-brokers-statefulset.yaml"), changedFiles(before, after));
@@ -233,7 +181,7 @@ class ReleasedBundlesTest {
 
   @Test
   void newPoolUsesDefaultsOfExistingPools() throws IOException {
-    writeReleasedProject("dedicated");
+    writeFirstRelease("dedicated");
     editKafkaYaml(
         project,
         text -> text
@@ -247,7 +195,7 @@ class ReleasedBundlesTest {
    */
   @Test
   void addingPoolRestartsNoPod() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject("extra-manifests");
+    SortedMap<String, String> before = writeFirstRelease("extra-manifests");
     String more = "more: {roles: [broker], replicas: 1, firstNodeId: 9, storage: {size: 20Gi}}";
     editKafkaYaml(
         project,
@@ -261,7 +209,7 @@ class ReleasedBundlesTest {
 
   @Test
   void keepsDefaultsWhenClusterBecomesEnvironment() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject("dedicated");
+    SortedMap<String, String> before = writeFirstRelease("dedicated");
     editKafkaYaml(
         project,
         text -> text + "environments:\n  prod: {spec: {clusterId: q3mBf0RzTkSVh7nXw2LdYA}}\n"
@@ -279,7 +227,7 @@ class ReleasedBundlesTest {
    */
   @Test
   void runningClusterGetsNoDefaultRetentionLimit() throws IOException {
-    writeReleasedProject("mixed-roles");
+    writeFirstRelease("mixed-roles");
     editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
     SortedMap<String, String> after = compileToFiles(project);
     assertEquals(2, countWithNewestDefaults(after));
@@ -356,7 +304,7 @@ class ReleasedBundlesTest {
 
   @Test
   void keepsOlderDefaultsWhenPatchRequiresThem() throws IOException {
-    writeReleasedProject("mixed-roles");
+    writeFirstRelease("mixed-roles");
     String patch = """
           restart: again
           patches:
@@ -592,7 +540,7 @@ class ReleasedBundlesTest {
 
   @Test
   void keepsDefaultsDespiteCrlfOrMergeMarkers() throws IOException {
-    SortedMap<String, String> before = writeReleasedProject("mixed-roles");
+    SortedMap<String, String> before = writeFirstRelease("mixed-roles");
     for (String set : List.of("kafka", "kafka-more")) {
       Path file = project.resolve("deploy/kafka/" + set + "-statefulset.yaml");
       Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
@@ -607,116 +555,8 @@ class ReleasedBundlesTest {
     assertEquals(before, compileToFiles(project));
   }
 
-  private SortedMap<String, String> writeReleasedProject(String name) throws IOException {
+  private SortedMap<String, String> writeFirstRelease(String name) throws IOException {
     return writeReleasedProject(new ReleasedBundle(name, Level.INITIAL), project);
-  }
-
-  /**
-   * Writes a project with the bundle that the released plugin generated, and returns the files in
-   * its deploy/ directory.
-   */
-  static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
-      throws IOException {
-    CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
-    if (RECONSTRUCTED.containsKey(released)) {
-      CaseFiles.replaceContents(directory.resolve("deploy"), RECONSTRUCTED.get(released));
-    } else if (Files.exists(released.checksumFile())) {
-      String expected = Files.readString(released.checksumFile());
-      Map<String, String> committed = CaseFiles.readFiles(directory.resolve("deploy"));
-      committed.putAll(stubStatefulSets(expected, released.level()));
-      committed.putAll(stubConfigMaps(expected, released.level()));
-      committed.putAll(stubAdmissionPolicies(expected));
-      committed.putAll(ReleasedProvisioners.provisionerFiles(released));
-      CaseFiles.replaceContents(directory.resolve("deploy"), committed);
-      SortedMap<String, String> texts = compileToFiles(directory);
-      texts.remove(NOTES_FILE);
-      StringBuilder found = new StringBuilder();
-      texts.forEach((file, text) -> found
-          .append(HexFormat.of().formatHex(Checksum.of(text.getBytes(UTF_8))))
-          .append("  ")
-          .append(file)
-          .append('\n'));
-      assertEquals(expected, found.toString());
-      RECONSTRUCTED.put(released, texts);
-      CaseFiles.replaceContents(directory.resolve("deploy"), texts);
-    }
-    return CaseFiles.readFiles(directory.resolve("deploy"));
-  }
-
-  /** Returns stubs that identify the listed admission policies as the second version. */
-  private static Map<String, String> stubAdmissionPolicies(String checksums) {
-    Map<String, String> stubs = new TreeMap<>();
-    checksums
-        .lines()
-        .filter(line -> line.endsWith("-validatingadmissionpolicy.yaml"))
-        .forEach(line -> stubs.put(
-            line.substring(line.lastIndexOf(' ') + 1),
-            GeneratedFileMarkers.HEADER + "\nmetadata:\n  finalizers:\n"));
-    return stubs;
-  }
-
-  /**
-   * Returns stub StatefulSets that contain only the annotation with the defaults version. Stubs for
-   * defaults version 1 have no annotation.
-   */
-  private static Map<String, String> stubStatefulSets(String checksums, Level level) {
-    String annotation =
-        level == Level.INITIAL ? "" : DEFAULTS_ANNOTATION_PREFIX + level.number() + "\"\n";
-    return checksums
-        .lines()
-        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
-        .filter(file -> file.endsWith("-statefulset.yaml"))
-        .collect(Collectors.toMap(
-            file -> file,
-            file -> GeneratedFileMarkers.HEADER + "\nkind: StatefulSet\nmetadata:\n  annotations:\n"
-                + annotation));
-  }
-
-  /** Returns stub ConfigMaps with only a format policy and the released {@code node.jar}. */
-  private static Map<String, String> stubConfigMaps(String checksums, Level level)
-      throws IOException {
-    String stub = GeneratedFileMarkers.HEADER + "\ndata:\n  format.policy: |\n"
-        + ReleasedProvisioners.nodeJarBinaryData(level);
-    return checksums
-        .lines()
-        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
-        .filter(file -> file.endsWith("-configmap.yaml"))
-        .collect(Collectors.toMap(file -> file, file -> stub));
-  }
-
-  static void editKafkaYaml(Path directory, UnaryOperator<String> change) throws IOException {
-    Path file = directory.resolve("kafka.yaml");
-    String text = Files.readString(file);
-    String changed = change.apply(text);
-    assertNotEquals(text, changed);
-    Files.writeString(file, changed);
-  }
-
-  static SortedMap<String, String> compileToFiles(Path directory) {
-    return GoldenBundles.outputFiles(compileProject(directory));
-  }
-
-  static CommittedBundles readCommittedBundles(Path directory) {
-    return CommittedBundles.of(directory.resolve("deploy"), "deploy");
-  }
-
-  static Compilation compileProject(Path directory) {
-    return compileProject(directory, CompileOptions.NONE);
-  }
-
-  static Compilation compileProject(Path directory, CompileOptions options) {
-    Findings findings = new Findings();
-    Optional<Compilation> compilation = KafkaCompiler.compile(
-        new SourceFiles(directory, directory.resolve("kafka.yaml")),
-        readCommittedBundles(directory),
-        options,
-        findings);
-    assertEquals(
-        List.of(),
-        findings.sorted().stream()
-            .filter(each -> !each.message().equals(OVERRIDDEN_VARIABLE_MESSAGE))
-            .toList());
-    return compilation.orElseThrow();
   }
 
   private static List<String> changedFiles(Map<String, String> before, Map<String, String> after) {

@@ -32,8 +32,7 @@ final class ReleasedProvisioners {
    * Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. From
    * defaults version 9, which has more programs, returns all files.
    */
-  static Map<String, String> provisionerFiles(ReleasedBundlesTest.ReleasedBundle released)
-      throws IOException {
+  static Map<String, String> provisionerFiles(ReleasedBundle released) throws IOException {
     String kafkaYaml = Files.readString(released.directory().resolve("kafka.yaml"));
     boolean hasAllPrograms = released.level().compareTo(Level.LIVE_READINESS) >= 0;
     OutputVersions versions =
@@ -71,22 +70,21 @@ final class ReleasedProvisioners {
   }
 
   /** Returns the name of the full fixture that has the same programs as a fixture. */
-  private static String fullFixtureFor(ReleasedBundlesTest.ReleasedBundle released) {
+  private static String fullFixtureFor(ReleasedBundle released) {
     if (released.level() == Level.OVERLOAD_PROTECTION) {
       return "limits";
     }
     return released.name().startsWith("memory") ? "memory" : "upgrade";
   }
 
-  private static OutputVersions versionsOfFullFixture(ReleasedBundlesTest.ReleasedBundle released)
-      throws IOException {
+  private static OutputVersions versionsOfFullFixture(ReleasedBundle released) throws IOException {
     String name = fullFixtureFor(released);
     KafkaFile file = KafkaFileReader.read(
             "kafka.yaml", readFixtureFile(name + "/kafka.yaml"), new Findings())
         .orElseThrow()
         .get(0);
     CommittedBundles committed =
-        ReleasedBundlesTest.readCommittedBundles(released.directory().resolveSibling(name));
+        ReleasedProjects.readCommittedBundles(released.directory().resolveSibling(name));
     return PreviousBundle.read(file, committed, Set.of()).versions().orElseThrow();
   }
 

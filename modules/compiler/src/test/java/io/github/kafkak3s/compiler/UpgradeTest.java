@@ -1,16 +1,15 @@
 package io.github.kafkak3s.compiler;
 
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.compileProject;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.editKafkaYaml;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.readCommittedBundles;
-import static io.github.kafkak3s.compiler.ReleasedBundlesTest.writeReleasedProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.compileProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.editKafkaYaml;
+import static io.github.kafkak3s.compiler.ReleasedProjects.readCommittedBundles;
+import static io.github.kafkak3s.compiler.ReleasedProjects.writeReleasedProject;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
-import io.github.kafkak3s.compiler.ReleasedBundlesTest.ReleasedBundle;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.plan.ConsolePlan;
 import io.github.kafkak3s.compiler.plan.Plan;
@@ -35,6 +34,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,23 +54,32 @@ class UpgradeTest {
 
   @TestFactory
   Stream<DynamicTest> upgradeRestartsNoKafkaPodAndIsComplete() throws IOException {
-    return ReleasedBundle.all()
-        .map(each -> each.toDynamicTest(() -> {
-          SortedMap<String, String> released = writeReleasedProject(each, project);
+    return ReleasedBundle.sample()
+        .map(each -> each.toDynamicTest(() -> assertCompleteUpgradeWithoutRestart(each)));
+  }
 
-          Compilation upgraded = upgrade(UpgradeScope.PROGRAMS);
+  @Tag("slow")
+  @TestFactory
+  Stream<DynamicTest> upgradeOfOtherBundlesRestartsNoKafkaPodAndIsComplete() throws IOException {
+    return ReleasedBundle.allExceptSample()
+        .map(each -> each.toDynamicTest(() -> assertCompleteUpgradeWithoutRestart(each)));
+  }
 
-          String plan = planOf(upgraded);
-          assertFalse(plan.contains("Deletes records"), plan);
-          assertEquals(podTemplatesOf(released), podTemplatesOf(commit(upgraded)));
-          Compilation checked = compileProject(project);
-          assertEquals(filesOf(upgraded), filesOf(checked));
-          assertEquals(filesOf(upgraded), filesOf(upgrade(UpgradeScope.PROGRAMS)));
-          for (Cluster cluster : checked.clusters().values()) {
-            assertEquals(List.of(), new OutdatedParts(cluster).withoutRestart());
-            assertEquals(List.of(), new OutdatedParts(cluster).knownBugs());
-          }
-        }));
+  private void assertCompleteUpgradeWithoutRestart(ReleasedBundle bundle) throws IOException {
+    SortedMap<String, String> released = writeReleasedProject(bundle, project);
+
+    Compilation upgraded = upgrade(UpgradeScope.PROGRAMS);
+
+    String plan = planOf(upgraded);
+    assertFalse(plan.contains("Deletes records"), plan);
+    assertEquals(podTemplatesOf(released), podTemplatesOf(commit(upgraded)));
+    Compilation checked = compileProject(project);
+    assertEquals(filesOf(upgraded), filesOf(checked));
+    assertEquals(filesOf(upgraded), filesOf(upgrade(UpgradeScope.PROGRAMS)));
+    for (Cluster cluster : checked.clusters().values()) {
+      assertEquals(List.of(), new OutdatedParts(cluster).withoutRestart());
+      assertEquals(List.of(), new OutdatedParts(cluster).knownBugs());
+    }
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Builds StatefulSets and pods as the API server returns them. */
@@ -101,5 +102,16 @@ final class ClusterObjects {
       container.putObject("state").putObject("waiting").put("reason", "CrashLoopBackOff");
     }
     return pod;
+  }
+
+  /** Returns the pods of a pool. The descriptions begin with the pod of the highest ordinal. */
+  static List<KafkaPod> pool(String name, String descriptions) {
+    List<String> states = List.of(descriptions.split(", ", -1));
+    List<KafkaPod> pods = new ArrayList<>();
+    for (String state : states) {
+      String pod = name + "-" + (states.size() - 1 - pods.size());
+      pods.add(new KafkaPod(pod, pod(pod, state), statefulSet(name, states.size()), NOW));
+    }
+    return pods;
   }
 }

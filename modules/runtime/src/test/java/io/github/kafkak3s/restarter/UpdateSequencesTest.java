@@ -164,7 +164,7 @@ class UpdateSequencesTest {
         .map(pod -> cluster.describe(pod, seconds))
         .collect(Collectors.joining(", "));
     return decisions.computeIfAbsent(description, states -> {
-      List<KafkaPod> pods = UpdateStepTest.pool("kafka", states);
+      List<KafkaPod> pods = ClusterObjects.pool("kafka", states);
       UpdateStep step = UpdateStep.next(pods);
       return Stream.concat(step.podsToDelete().stream(), step.podToEvict().stream())
           .map(pods::indexOf)

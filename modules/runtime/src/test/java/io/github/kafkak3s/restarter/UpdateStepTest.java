@@ -1,5 +1,6 @@
 package io.github.kafkak3s.restarter;
 
+import static io.github.kafkak3s.restarter.ClusterObjects.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -184,20 +185,6 @@ class UpdateStepTest {
           all);
       assertTrue(!all.contains("new unschedulable") || all.contains("proven new"), all);
     }
-  }
-
-  static List<KafkaPod> pool(String name, String descriptions) {
-    List<String> states = List.of(descriptions.split(", ", -1));
-    List<KafkaPod> pods = new ArrayList<>();
-    for (String state : states) {
-      String pod = name + "-" + (states.size() - 1 - pods.size());
-      pods.add(new KafkaPod(
-          pod,
-          ClusterObjects.pod(pod, state),
-          ClusterObjects.statefulSet(name, states.size()),
-          ClusterObjects.NOW));
-    }
-    return pods;
   }
 
   private static String describe(UpdateStep step) {

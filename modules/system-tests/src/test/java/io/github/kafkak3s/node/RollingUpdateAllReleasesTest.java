@@ -35,7 +35,7 @@ class RollingUpdateAllReleasesTest {
 
   @Reproduces({})
   void brokerIsReadyOnlyWhenReplicasAreInSync(String release) throws Exception {
-    RollingUpdateTest.assertReadinessWaitsForReplicas(release);
+    ReadinessScenario.assertReadinessWaitsForReplicas(release);
   }
 
   @Reproduces({})

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.provision;
 
+import static io.github.kafkak3s.provision.GrowingClusters.stopTrafficAndAssertNoRecordsLost;
+import static io.github.kafkak3s.provision.GrowingClusters.yaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,17 +23,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests scaling a cluster while a client produces and consumes. */
 @Tag("all-releases")
-public class GrowthAllReleasesTest {
-  private static final String KAFKA_YAML = """
-      apiVersion: kafka-k3s/v1
-      kind: KafkaCluster
-      metadata: {name: kafka}
-      spec:
-        version: %s
-        bootstrap: %s
-        nodePools: {kafka: {replicas: %s, storage: {size: 10Gi}}}
-      """;
-
+class GrowthAllReleasesTest {
   private static final List<String> TOPICS =
       List.of("old", "live", "__consumer_offsets", "__transaction_state");
 
@@ -40,14 +32,6 @@ public class GrowthAllReleasesTest {
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
       """;
-
-  /**
-   * Returns a kafka.yaml with the given number of Kafka nodes. It has {@code bootstrap: true} only
-   * if that number is 1.
-   */
-  public static String yaml(String release, int nodes) {
-    return KAFKA_YAML.formatted(release, nodes == 1, nodes);
-  }
 
   private static double secondsSince(long since) {
     return (System.nanoTime() - since) / 100_000_000 / 10.0;
@@ -161,14 +145,6 @@ public class GrowthAllReleasesTest {
       traffic.awaitWrites();
       traffic.awaitReplicasAndVotersInSync(30_000);
     }
-  }
-
-  /** Stops the traffic and asserts that no acknowledged record was lost. */
-  static Traffic stopTrafficAndAssertNoRecordsLost(LiveTraffic traffic) {
-    Traffic seen = traffic.stopAndVerify();
-    assertTrue(seen.acknowledged() > 0, seen::toString);
-    assertEquals(0, seen.lost(), seen::toString);
-    return seen;
   }
 
   @Reproduces(

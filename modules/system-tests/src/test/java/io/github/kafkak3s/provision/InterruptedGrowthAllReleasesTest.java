@@ -85,8 +85,7 @@ class InterruptedGrowthAllReleasesTest {
 
   /** Uses small fetches, because a throttle does not limit the first fetch after a restart. */
   private static String yaml(String release, int nodes) {
-    return GrowthAllReleasesTest.yaml(release, nodes)
-        + "  config: {replica.fetch.max.bytes: 16384}\n";
+    return GrowingClusters.yaml(release, nodes) + "  config: {replica.fetch.max.bytes: 16384}\n";
   }
 
   private static void scaleUpWhileKilling(String victim, String release) throws Exception {
@@ -138,7 +137,7 @@ class InterruptedGrowthAllReleasesTest {
       }
       assertEquals("2", client.topicConfigs("old").get("min.insync.replicas").value());
       assertEquals(OLD_RECORDS, client.consume("old", "readers", OLD_RECORDS));
-      Traffic seen = GrowthAllReleasesTest.stopTrafficAndAssertNoRecordsLost(traffic);
+      Traffic seen = GrowingClusters.stopTrafficAndAssertNoRecordsLost(traffic);
       System.out.printf("Kafka %s: acknowledged %s, lost 0%n", release, seen.acknowledged());
     }
   }

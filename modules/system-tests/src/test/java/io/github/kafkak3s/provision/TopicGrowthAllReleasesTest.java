@@ -22,8 +22,7 @@ class TopicGrowthAllReleasesTest {
   private static final int RECORDS = 300_000;
 
   private static String yaml(String release, int replicas) {
-    return GrowthAllReleasesTest.yaml(release, 3).replace("false", "true")
-        + """
+    return GrowingClusters.yaml(release, 3).replace("false", "true") + """
           topics:
             large: {replicationFactor: %1$s, partitions: 1}
             small: {replicationFactor: %1$s}

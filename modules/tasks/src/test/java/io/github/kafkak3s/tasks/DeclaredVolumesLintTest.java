@@ -100,7 +100,7 @@ class DeclaredVolumesLintTest {
   }
 
   private List<Finding> lint(String spread, String storage, String fields) throws IOException {
-    return GoldenBundleLintTest.lint(compile(spread, storage, fields), new Findings())
+    return CompiledBundles.lint(compile(spread, storage, fields), new Findings())
         .findings();
   }
 

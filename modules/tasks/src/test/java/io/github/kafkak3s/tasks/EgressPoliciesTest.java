@@ -126,7 +126,7 @@ class EgressPoliciesTest {
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
-    return GoldenBundleLintTest.lint(compilation, findings).findings().stream()
+    return CompiledBundles.lint(compilation, findings).findings().stream()
         .filter(finding -> finding.rule().id().equals("KK5014"))
         .map(Finding::message)
         .toList();

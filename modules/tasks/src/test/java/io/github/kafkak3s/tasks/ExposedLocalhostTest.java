@@ -69,7 +69,7 @@ class ExposedLocalhostTest {
     Path file = Files.writeString(directory.resolve("kafka.yaml"), text);
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(directory, file, findings).orElseThrow();
-    return GoldenBundleLintTest.lint(compilation, findings).findings().stream()
+    return CompiledBundles.lint(compilation, findings).findings().stream()
         .filter(finding -> List.of("KK5002", "KK5011", "KK5017", "KK5018")
             .contains(finding.rule().id()))
         .map(finding -> "%s %s %s; %s"

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks;
 
+import static io.github.kafkak3s.tasks.CompiledBundles.lint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -7,28 +8,15 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
-import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
-import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import io.github.kafkak3s.lint.Baseline;
-import io.github.kafkak3s.lint.Bundles;
-import io.github.kafkak3s.lint.LintInput;
 import io.github.kafkak3s.lint.LintReport;
-import io.github.kafkak3s.lint.LintRun;
-import io.github.kafkak3s.lint.LintSettings;
-import io.github.kafkak3s.lint.RegisteredRule;
-import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.tasks.lint.LintContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * bundle's lint.txt, including their locations in kafka.yaml.
  */
 class GoldenBundleLintTest {
-  private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
   private static final Pattern VERSION_LINE = Pattern.compile("(?m)^( +)version: .*$");
 
   @TestFactory
@@ -58,7 +45,7 @@ class GoldenBundleLintTest {
   }
 
   private static void assertFindingsMatchGoldenFile(Path directory) throws IOException {
-    LintReport report = lint(directory);
+    LintReport report = compileAndLint(directory);
     String said =
         report.findings().stream().map(finding -> finding + "\n").collect(Collectors.joining());
     GoldenFiles.assertFileMatches(directory.resolve("lint.txt"), said);
@@ -72,8 +59,9 @@ class GoldenBundleLintTest {
   @Test
   void helpRefersToKafkaYamlFields() {
     Map<String, String> help = new TreeMap<>();
-    for (Finding finding :
-        lint(CaseFiles.groupDirectory("bundles").resolve("zones-and-disks")).findings()) {
+    for (Finding finding : compileAndLint(
+            CaseFiles.groupDirectory("bundles").resolve("zones-and-disks"))
+        .findings()) {
       help.put(finding.rule().id(), finding.help());
     }
     assertEquals(
@@ -141,27 +129,11 @@ class GoldenBundleLintTest {
     return line.replaceAll("[0-9]+\\.[0-9]+\\.[0-9]+", "VERSION").replaceAll(":[0-9]+:[0-9]+", "");
   }
 
-  private static LintReport lint(Path directory) {
+  private static LintReport compileAndLint(Path directory) {
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(
             directory, directory.resolve("kafka.yaml"), findings)
         .orElseThrow();
     return lint(compilation, findings);
-  }
-
-  static LintReport lint(Compilation compilation, Findings findings) {
-    LintRun run =
-        new LintRun(RegisteredRule.all(), LocalDate.of(2026, 11, 24), Baseline.empty(), false);
-    for (Bundle bundle : compilation.bundles()) {
-      KafkaFile file = compilation.files().get(bundle.directory());
-      ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), findings);
-      ManifestModel observation = ManifestModel.of(set, LintContexts.of(file), CATALOGUES);
-      Bundles.lint(
-          run,
-          new LintInput(observation, findings.sorted()),
-          LintContexts.toLintSettings(file.spec()),
-          LintContexts.createOriginMapping(compilation, bundle, "deploy"));
-    }
-    return run.finish(LintSettings.DEFAULT);
   }
 }

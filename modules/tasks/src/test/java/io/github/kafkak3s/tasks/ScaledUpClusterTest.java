@@ -171,7 +171,7 @@ class ScaledUpClusterTest {
     compileAndCommit(singleNodeYaml);
     Compilation compilation = compile(threeNodeYaml);
     assertEquals(List.of(), rejectedRuleIds(threeNodeYaml));
-    LintReport report = GoldenBundleLintTest.lint(compilation, new Findings());
+    LintReport report = CompiledBundles.lint(compilation, new Findings());
     assertEquals(
         List.of(),
         report.findings().stream()
@@ -214,7 +214,7 @@ class ScaledUpClusterTest {
     assertTrue(rejectedRuleIds(yaml("4.3.1", 1)).contains("KK9504"));
     compileAndCommit(yaml("4.3.1", 5));
     assertTrue(rejectedRuleIds(yaml("4.3.1", 3)).contains("KK9504"));
-    LintReport smaller = GoldenBundleLintTest.lint(compile(yaml("4.3.1", 1)), new Findings());
+    LintReport smaller = CompiledBundles.lint(compile(yaml("4.3.1", 1)), new Findings());
     assertEquals(
         0, smaller.counts().get(Severity.ERROR), () -> smaller.findings().toString());
   }

@@ -75,7 +75,7 @@ class SecretNamespaceTest {
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
-    return GoldenBundleLintTest.lint(compilation, findings).findings().stream()
+    return CompiledBundles.lint(compilation, findings).findings().stream()
         .filter(finding -> finding.rule().id().equals("KK1002"))
         .map(Finding::help)
         .toList();

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.catalogue;
 
+import static io.github.kafkak3s.catalogue.KafkaConfigs.VALID_CONFIG;
+import static io.github.kafkak3s.catalogue.KafkaConfigs.kafkaAccepts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,14 +25,6 @@ import org.junit.jupiter.api.Test;
  * cross-property checks reject exactly the values that {@code KafkaConfig} rejects.
  */
 class StartChecksTest {
-  static final Map<String, String> VALID_CONFIG = Map.of(
-      "process.roles", "broker,controller",
-      "node.id", "0",
-      "controller.quorum.voters", "0@127.0.0.1:9093",
-      "controller.listener.names", "CONTROLLER",
-      "listeners", "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
-      "log.dirs", "/var/lib/kafka/data/kraft");
-
   private static final List<Long> TEST_VALUES = List.of(
       -2L,
       -1L,
@@ -111,13 +105,4 @@ class StartChecksTest {
     return text.matches("-?[0-9]+") ? Optional.of(Long.parseLong(text)) : Optional.empty();
   }
 
-  static boolean kafkaAccepts(Map<String, String> options) {
-    try {
-      // Kafka parses the recording level only when it creates its metrics.
-      RecordingLevel.forName(new KafkaConfig(options).getString("metrics.recording.level"));
-      return true;
-    } catch (RuntimeException e) {
-      return false;
-    }
-  }
 }

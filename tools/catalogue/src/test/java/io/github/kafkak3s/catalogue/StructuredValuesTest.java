@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class StructuredValuesTest {
 
-  private static final String LOG_DIRECTORY = StartChecksTest.VALID_CONFIG.get("log.dirs");
+  private static final String LOG_DIRECTORY = KafkaConfigs.VALID_CONFIG.get("log.dirs");
 
   private static final List<String> TEST_VALUES = List.of(
       "", "many", "*", "a,a", "a,b", "a:1", "a:1,", ",a:1", "a : 1 , b:2", "a:", ":1", "a:-1", "a:1k",
@@ -57,9 +57,9 @@ class StructuredValuesTest {
       }
       for (String text : TEST_VALUES) {
         if (option.findProblem(text).isEmpty()) {
-          Map<String, String> config = new HashMap<>(StartChecksTest.VALID_CONFIG);
+          Map<String, String> config = new HashMap<>(KafkaConfigs.VALID_CONFIG);
           config.put(option.name(), text);
-          boolean accepts = StartChecksTest.kafkaAccepts(config);
+          boolean accepts = KafkaConfigs.kafkaAccepts(config);
           rejected += accepts ? 0 : 1;
           if (accepts != StructuredValues.findProblem(option, text, Optional.of(List.of(LOG_DIRECTORY))).isEmpty()) {
             wrong.add(option.name() + "=" + text + (accepts ? " is accepted" : " is rejected"));

@@ -35,10 +35,9 @@ class PlanCasesTest {
   private static void assertPlan(Path file) throws IOException {
     String[] parts = Files.readString(file).split("(?m)^" + SEPARATOR, 3);
     Plan plan = new PlannedProject(kafkaYaml(parts[0])).commit(kafkaYaml(parts[1]));
-    PlanReport report = PlanFormatsTest.reportOf(plan);
+    PlanReport report = PlanReports.reportOf(plan);
     // The name of a Job ends in a digest, which changes with the runtime jars.
-    String console =
-        PlanFormatsTest.consoleText(report).replaceAll("-[0-9a-f]{10}\\b", "-<digest>");
+    String console = PlanReports.consoleText(report).replaceAll("-[0-9a-f]{10}\\b", "-<digest>");
 
     GoldenFiles.assertFileMatches(file, String.join(SEPARATOR, parts[0], parts[1], console));
     String allFormats = console + MarkdownPlan.format(report) + JsonPlan.format(report);

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.plan;
 
+import static io.github.kafkak3s.compiler.plan.PlanReports.consoleText;
+import static io.github.kafkak3s.compiler.plan.PlanReports.reportOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,8 +10,6 @@ import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PlanFormatsTest {
@@ -54,17 +54,6 @@ class PlanFormatsTest {
     assertTrue(block.get(1).endsWith("<img src=x> @team"), markdown);
     assertEquals("````", block.get(2));
     assertTrue(markdown.contains("### `` `*prod* ``"), markdown);
-  }
-
-  static PlanReport reportOf(Plan... plans) {
-    return new PlanReport(
-        "kafka.yaml", Optional.of("main"), List.of(plans), List.of(), Optional.empty());
-  }
-
-  static String consoleText(PlanReport report) {
-    return ConsolePlan.format(report, "plan.md").stream()
-        .map(ConsolePlan.Line::text)
-        .collect(Collectors.joining("\n"));
   }
 
   private static Change topic(Section section, String name) {

@@ -80,12 +80,12 @@ class ConfigChecksumTest {
   private static String checksum(Cluster cluster, String... operations) {
     List<ObjectPatch> patches = operations.length == 0
         ? List.of()
-        : List.of(PatchApplierTest.parsePatch("ConfigMap", "orders-brokers-config", operations));
+        : List.of(TestPatches.parsePatch("ConfigMap", "orders-brokers-config", operations));
     Findings findings = new Findings();
     List<RenderedObject> objects = Renderer.render(cluster, patches, findings);
     assertEquals(List.of(), findings.sorted());
     return Trees.stringMapAt(
-            PatchApplierTest.treeOfFile(objects, "orders-brokers-statefulset.yaml"),
+            TestPatches.treeOfFile(objects, "orders-brokers-statefulset.yaml"),
             "spec",
             "template",
             "metadata",

@@ -24,20 +24,19 @@ class MetricsTest {
     assertEquals(1, changed.size(), "no pod of Kafka restarts");
     assertEquals(
         "NetworkPolicy",
-        PatchApplierTest.treeOfFile(changed, "kafka-networkpolicy.yaml").get("kind"));
+        TestPatches.treeOfFile(changed, "kafka-networkpolicy.yaml").get("kind"));
     assertEquals(before.size() + 5, watched.size());
   }
 
   @Test
   void scopesAlertsAndDashboardToCluster() {
     List<RenderedObject> objects = render(CLUSTER_WITH_METRICS);
-    Map<String, Object> alerts = PatchApplierTest.treeOfFile(objects, "kafka-prometheusrule.yaml");
+    Map<String, Object> alerts = TestPatches.treeOfFile(objects, "kafka-prometheusrule.yaml");
     for (Object alert : Trees.listAt(alerts, "spec", "groups", 0, "rules")) {
       String expression = (String) Trees.valueAt(alert, "expr");
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
-    Map<String, Object> map =
-        PatchApplierTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
+    Map<String, Object> map = TestPatches.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
     // The file name must be unique per cluster, because Grafana's sidecar puts all dashboards into
     // one directory.
     String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");
@@ -50,7 +49,7 @@ class MetricsTest {
   @Test
   void restrictedNetworkPolicyAllowsExporter() {
     Object rule = Trees.valueAt(
-        PatchApplierTest.treeOfFile(
+        TestPatches.treeOfFile(
             render(Clusters.minimalCluster(
                 "{spec: {networkPolicy: {clients: [{namespace: shop}]}, metrics: {}}}")),
             "kafka-networkpolicy.yaml"),

@@ -241,7 +241,7 @@ class PodTemplateTest {
   @Test
   void networkPolicyAllowsMetricsClients() {
     Object rule = Trees.valueAt(
-        PatchApplierTest.treeOfFile(
+        TestPatches.treeOfFile(
             render("{spec: {metrics: {jmxPort: 9404, clients: [{namespace: monitoring}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
@@ -265,7 +265,7 @@ class PodTemplateTest {
     "kafkas,"
   })
   void enforcesPodSecurityOnlyInDedicatedNamespace(String namespace, String enforced) {
-    Map<String, Object> object = PatchApplierTest.treeOfFile(
+    Map<String, Object> object = TestPatches.treeOfFile(
         render("{metadata: {name: orders, namespace: %s}}".formatted(namespace)),
         "orders-namespace.yaml");
     Map<String, String> labels = Trees.stringMapAt(object, "metadata", "labels");
@@ -295,7 +295,7 @@ class PodTemplateTest {
   @Test
   void networkPolicyAllowsOnlyListedNamespacesAndKafkaPods() {
     Object rule = Trees.valueAt(
-        PatchApplierTest.treeOfFile(
+        TestPatches.treeOfFile(
             render("{spec: {networkPolicy: {clients: [{namespace: shop}, {namespace: billing}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
@@ -333,12 +333,12 @@ class PodTemplateTest {
   }
 
   private static Map<String, Object> renderStatefulSet(String changes) {
-    return PatchApplierTest.treeOfFile(render(changes), "kafka-statefulset.yaml");
+    return TestPatches.treeOfFile(render(changes), "kafka-statefulset.yaml");
   }
 
   private static Map<String, String> renderConfigMapData(String changes) {
     return Trees.stringMapAt(
-        PatchApplierTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
+        TestPatches.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
   }
 
   private static List<RenderedObject> render(String changes) {

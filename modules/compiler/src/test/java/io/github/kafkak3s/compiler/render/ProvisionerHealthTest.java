@@ -40,7 +40,7 @@ class ProvisionerHealthTest {
   })
   void probeSucceedsOnlyWithRecentFile(int container, String probe, String name) throws Exception {
     Map<String, Object> deployment =
-        PatchApplierTest.treeOfFile(OBJECTS, "kafka-provision-deployment.yaml");
+        TestPatches.treeOfFile(OBJECTS, "kafka-provision-deployment.yaml");
     String script = Trees.valueAt(
             deployment,
             "spec",
@@ -64,7 +64,7 @@ class ProvisionerHealthTest {
   @Test
   @Requires(Requirement.PROMTOOL)
   void alertsTellHeldChangesFromFailedRevocations() throws Exception {
-    Map<String, Object> rules = PatchApplierTest.treeOfFile(OBJECTS, "kafka-prometheusrule.yaml");
+    Map<String, Object> rules = TestPatches.treeOfFile(OBJECTS, "kafka-prometheusrule.yaml");
     Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules.get("spec")));
     Files.copy(
         CaseFiles.groupDirectory("metrics").resolve("provisioner-alerts-test.yaml"),

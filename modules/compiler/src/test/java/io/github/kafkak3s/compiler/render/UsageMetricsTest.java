@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UsageMetricsTest {
   private static Map<String, Object> render(String metrics, String file) {
     Cluster cluster = Clusters.minimalCluster("{spec: {metrics: " + metrics + "}}");
-    return PatchApplierTest.treeOfFile(Renderer.render(cluster, List.of(), new Findings()), file);
+    return TestPatches.treeOfFile(Renderer.render(cluster, List.of(), new Findings()), file);
   }
 
   private static long countRulesWithUsagePort(String metrics) {

@@ -150,7 +150,7 @@ class RealShellsTest {
    */
   private static boolean matchesSimulatedText(String raw, String concreteText) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;
-    return PartlyKnownTextTest.isPossibleValue(lines.replace("\n\0\n", "\n\0"), concreteText);
+    return PartlyKnownTexts.isPossibleValue(lines.replace("\n\0\n", "\n\0"), concreteText);
   }
 
   private static Map<String, String> runInRealShell(

@@ -381,7 +381,7 @@ class BackupsTest {
   }
 
   private static String statusOutput(String state) throws Exception {
-    return statusOutput(StatesTest.loadCommittedManifests("with-backup"), state);
+    return statusOutput(SimulatedStates.loadCommittedManifests("with-backup"), state);
   }
 
   private static String statusOutput(CommittedManifests committed, String state) throws Exception {

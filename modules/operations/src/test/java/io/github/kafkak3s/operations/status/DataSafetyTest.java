@@ -78,8 +78,8 @@ class DataSafetyTest {
 
   @BeforeAll
   static void compileBundles() throws Exception {
-    threeBrokers = StatesTest.loadCommittedManifests("smallest");
-    oneBroker = StatesTest.loadCommittedManifests("single");
+    threeBrokers = SimulatedStates.loadCommittedManifests("smallest");
+    oneBroker = SimulatedStates.loadCommittedManifests("single");
   }
 
   /**
@@ -318,7 +318,7 @@ class DataSafetyTest {
   void neverPrintsCommandThatDeletesTheOnlyDisk() throws Exception {
     List<String> harmful = new ArrayList<>();
     int failures = 0;
-    for (YamlNode state : StatesTest.loadStates()) {
+    for (YamlNode state : SimulatedStates.loadStates()) {
       if (!state.textAt("bundle").isEmpty()
           || state.textAt("log").isEmpty()
           || state.at("kafka") == null) {
@@ -370,7 +370,7 @@ class DataSafetyTest {
 
   @Test
   void warnsBeforeTheDisksOfAllDedicatedControllersAreReplaced() throws Exception {
-    StatusContext context = contextOf(StatesTest.loadCommittedManifests("grown-brokers"));
+    StatusContext context = contextOf(SimulatedStates.loadCommittedManifests("grown-brokers"));
     String warning =
         new DiskDeletion(context).dataLossWarning(context.controllers().all());
     assertTrue(warning.contains("no other controller has the metadata"), warning);

@@ -128,7 +128,7 @@ class FailureLogTest {
     String reason = new FailureLog(log).findFailureReason().orElseThrow();
     String name = option.replaceFirst("^-X(X:\\+?)?", "").replaceFirst("[=:].*", "");
     assertTrue(reason.contains(name), log + reason);
-    String help = KnownErrorTest.explainKafkaError(reason).help();
+    String help = LoggedErrors.explainKafkaError(reason).help();
     assertTrue(help.contains("jvmOptions") || help.contains("heap"), reason + help);
   }
 

@@ -1,15 +1,10 @@
 package io.github.kafkak3s.operations.status;
 
+import static io.github.kafkak3s.operations.status.LoggedErrors.explainKafkaError;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
-import io.github.kafkak3s.operations.status.advice.ErrorContext;
-import io.github.kafkak3s.operations.status.advice.KafkaErrors;
-import io.github.kafkak3s.operations.status.collect.ClusterCollector;
 import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
-import io.github.kafkak3s.operations.status.model.CommittedManifests;
-import io.github.kafkak3s.operations.status.model.StatusContext;
-import io.github.kafkak3s.operations.status.problem.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,15 +42,5 @@ class KnownErrorTest {
         "Kafka cannot start, because it needs the signing keys of the OAuth provider,"
             + " which does not respond",
         explainKafkaError(message).cause());
-  }
-
-  /** Explains an error that the first pod of a generated cluster has logged. */
-  static Problem explainKafkaError(String message) throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
-    StatusContext context =
-        ClusterCollector.queryCluster(committed, new SimulatedKubernetes(committed), answers -> {});
-    return new ErrorContext(context, context.kafkaPods().get(0), "kafka", message)
-        .explainWith(KafkaErrors.TABLE)
-        .orElseThrow();
   }
 }

@@ -80,7 +80,7 @@ class KubectlTest {
 
   @Test
   void liveQueriesAndSavedOutputGiveTheSameResult() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     List<String> liveLines = new ArrayList<>();
     List<String> savedLines = new ArrayList<>();
     Status live = Status.queryAndDiagnose(
@@ -97,7 +97,7 @@ class KubectlTest {
 
   @Test
   void changesNothingAndReadsNoSecrets() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     String crash = "{state: crash, at: [kafka-1], log: 'java.io.IOException: No space left on"
         + " device', kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}},"
         + " lastState: {terminated: {exitCode: 1}}}}";
@@ -117,7 +117,7 @@ class KubectlTest {
    */
   @Test
   void runsProgramInOnlyOneBroker() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     Status.queryAndDiagnose(
         committed, createKubectlForState("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
@@ -131,7 +131,7 @@ class KubectlTest {
   /** The fallback is needed because a pod may restart while it is being queried. */
   @Test
   void fallsBackToNextBrokerWhenExecFails() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
         FAKE_KUBECTL_SCRIPT.replace(
@@ -150,7 +150,7 @@ class KubectlTest {
    */
   @Test
   void toolsUseBrokerCertificate() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("secured");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("secured");
     assertEquals(
         List.of(),
         Status.queryAndDiagnose(
@@ -167,7 +167,7 @@ class KubectlTest {
    */
   @Test
   void toolsAllowOnlyBrokerCertificatePath() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("own-certificate");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("own-certificate");
     Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), line -> {});
     String options = Files.readString(directory.resolve("stdin"));
     assertTrue(options.contains(".allowed.paths=/etc/kafka-k3s-tls\n"), options);
@@ -190,7 +190,7 @@ class KubectlTest {
           Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask the cluster administrator for the role
           """)
   void suggestsFixForKubectlError(String error, String help) throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     Files.writeString(directory.resolve("error"), error + "\n");
     Kubectl kubectl =
         createFakeKubectl("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
@@ -204,7 +204,7 @@ class KubectlTest {
   /** Once a query has used up the timeout, no further query starts. */
   @Test
   void allQueriesShareOneTimeLimit() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
             FAKE_KUBECTL_SCRIPT.replace("cat log.txt", "sleep 999"), committed)
@@ -221,7 +221,7 @@ class KubectlTest {
   /** The fake API server responds only after the first line has been printed. */
   @Test
   void printsFirstLineBeforeApiServerResponds() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
         FAKE_KUBECTL_SCRIPT.replace(
@@ -242,7 +242,7 @@ class KubectlTest {
    */
   @Test
   void scriptsHaveNoWhitespaceBetweenDoubleQuotes() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     Kubectl kubectl = createFakeKubectl("#!/bin/sh\nprintf '%s\\n' \"$@\"\n", committed);
     ToolPod pod = ToolPod.of(committed.bundle().nodes().get(0)).orElseThrow();
     for (QueryResult echo : List.of(
@@ -256,7 +256,7 @@ class KubectlTest {
 
   @Test
   void reportsMissingKubectl() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     Kubectl absent = new Kubectl(directory.resolve("none").toString(), "", "");
     ClusterUnreachableException none = assertThrows(
         ClusterUnreachableException.class,
@@ -268,7 +268,7 @@ class KubectlTest {
   /** Without a context, kubectl would connect to localhost. */
   @Test
   void queriesNoServerWithoutContext() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     Kubectl kubectl = createFakeKubectl(
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/calls\"\n"
             + "echo 'error: current-context is not set' >&2; exit 1\n",
@@ -284,7 +284,7 @@ class KubectlTest {
   /** A user may have permission to list only some kinds. */
   @Test
   void continuesWhenSomeKindsAreForbidden() throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests("smallest");
     createKubectlForState("state: well", committed);
     Kubectl kubectl = createFakeKubectl(
         FAKE_KUBECTL_SCRIPT.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"),

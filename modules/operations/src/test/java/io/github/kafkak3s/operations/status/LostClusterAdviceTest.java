@@ -68,7 +68,7 @@ class LostClusterAdviceTest {
   @Test
   void provisionerThatWaitsForTheRestoreIsNotAProblem() throws Exception {
     List<Problem> problems = new SimulatedKubernetes(
-            StatesTest.loadCommittedManifests("with-backup"), YamlNodes.parse("""
+            SimulatedStates.loadCommittedManifests("with-backup"), YamlNodes.parse("""
         changes:
           Pod/kafka-provision-7d4f9c-x2x4k:
             status:
@@ -82,7 +82,7 @@ class LostClusterAdviceTest {
 
   private static String firstHelp(String bundle, String state) throws Exception {
     return new SimulatedKubernetes(
-            StatesTest.loadCommittedManifests(bundle), YamlNodes.parse(state))
+            SimulatedStates.loadCommittedManifests(bundle), YamlNodes.parse(state))
         .problems()
         .get(0)
         .help();

@@ -40,7 +40,7 @@ class PendingMovesTest {
   }
 
   private static List<String> statusOutput(String bundle, String state) throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests(bundle);
     List<String> lines = new ArrayList<>();
     Status.queryAndDiagnose(
         committed, new SimulatedKubernetes(committed, YamlNodes.parse(state)), lines::add);

@@ -46,11 +46,9 @@ class PodDeletionTest {
 
   @Test
   void helpForSavedStatesDeletesNoRequiredPod(@TempDir Path directory) throws Exception {
-    for (String name : SavedStatesTest.names()) {
+    for (String name : SavedStates.names()) {
       assertHelpDeletesNoRequiredPod(
-          name,
-          SavedStatesTest.loadCommittedManifests(name, directory),
-          SavedStatesTest.savedOutput(name));
+          name, SavedStates.loadCommittedManifests(name, directory), SavedStates.savedOutput(name));
     }
     assertEquals(List.of(), harmful);
   }
@@ -61,12 +59,12 @@ class PodDeletionTest {
    */
   @Test
   void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
-    CommittedManifests smallest = StatesTest.loadCommittedManifests("smallest");
+    CommittedManifests smallest = SimulatedStates.loadCommittedManifests("smallest");
     int next = 0;
-    for (YamlNode state : StatesTest.loadStates()) {
+    for (YamlNode state : SimulatedStates.loadStates()) {
       String bundle = state.textAt("bundle");
       CommittedManifests committed =
-          bundle.isEmpty() ? smallest : StatesTest.loadCommittedManifests(bundle);
+          bundle.isEmpty() ? smallest : SimulatedStates.loadCommittedManifests(bundle);
       assertHelpDeletesNoRequiredPod(
           state.textAt("state"), committed, new SimulatedKubernetes(committed, state));
       YamlNode starting = YamlNodes.parse("""

@@ -33,7 +33,7 @@ class RestarterProblemsTest {
 
   @BeforeAll
   static void compileBundle() throws Exception {
-    committed = StatesTest.loadCommittedManifests("restarter");
+    committed = SimulatedStates.loadCommittedManifests("restarter");
   }
 
   @Test

@@ -48,7 +48,7 @@ class RolloutWatcherTest {
    */
   private boolean awaitSimulatedRollout(String bundle, Duration timeout, String... states)
       throws Exception {
-    CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
+    CommittedManifests committed = SimulatedStates.loadCommittedManifests(bundle);
     Iterator<String> next = List.of(states).iterator();
     String[] state = {""};
     return new RolloutWatcher(

@@ -46,7 +46,7 @@ class VolumeEntriesTest {
 
   private static Optional<String> entriesFor(String volumes) throws Exception {
     return new SimulatedKubernetes(
-            StatesTest.loadCommittedManifests("smallest"),
+            SimulatedStates.loadCommittedManifests("smallest"),
             YamlNodes.parse("{changes: {" + volumes + "}}"))
         .status()
         .volumes()

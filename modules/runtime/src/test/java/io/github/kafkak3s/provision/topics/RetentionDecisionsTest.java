@@ -1,5 +1,8 @@
 package io.github.kafkak3s.provision.topics;
 
+import static io.github.kafkak3s.provision.topics.RetentionConfigs.DEFAULTS;
+import static io.github.kafkak3s.provision.topics.RetentionConfigs.config;
+import static io.github.kafkak3s.provision.topics.RetentionConfigs.keepsAsMuch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,15 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks single decisions for every pair of configs that a few values of each property allow. */
 class RetentionDecisionsTest {
-  static final Map<String, String> DEFAULTS = config(
-      "cleanup.policy=delete retention.ms=7 retention.bytes=-1 min.compaction.lag.ms=0 delete.retention.ms=1");
 
   private static final List<Map<String, String>> CONFIGS = combinations(Map.of(
       "cleanup.policy", List.of("delete", "compact", "compact,delete"),
@@ -32,10 +32,6 @@ class RetentionDecisionsTest {
       "retention.bytes", List.of("5", "-1"),
       "min.compaction.lag.ms", List.of("3"),
       "delete.retention.ms", List.of("3")));
-
-  static Map<String, String> config(String text) {
-    return DesiredState.parseSettings(text.split(" ", -1), 0);
-  }
 
   /** Each property is also left out. */
   private static List<Map<String, String>> combinations(Map<String, List<String>> values) {
@@ -151,11 +147,5 @@ class RetentionDecisionsTest {
             () -> "live " + live + ", declared " + declared + ", got " + result);
       }
     }
-  }
-
-  static boolean keepsAsMuch(
-      Map<String, String> config, Map<String, String> other, Map<String, String> defaults) {
-    return Stream.of(Limit.values())
-        .allMatch(limit -> limit.amount(config, defaults) >= limit.amount(other, defaults));
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.provision.topics;
 
-import static io.github.kafkak3s.provision.topics.RetentionDecisionsTest.DEFAULTS;
+import static io.github.kafkak3s.provision.topics.RetentionConfigs.DEFAULTS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -146,7 +146,7 @@ final class RetentionModel {
     Map<String, String> saved = unsuspended();
     live = new TreeMap<>(
         RetentionRules.decide(new TopicFacts(head.config, saved), BROKERS).config());
-    assertTrue(RetentionDecisionsTest.keepsAsMuch(live, saved, DEFAULTS), "the restore keeps less");
+    assertTrue(RetentionConfigs.keepsAsMuch(live, saved, DEFAULTS), "the restore keeps less");
     suspended = new TreeMap<>();
     if (Limit.TIME.amount(live, DEFAULTS) != Limit.UNLIMITED) {
       for (String name : List.of("retention.ms", "retention.bytes")) {
@@ -234,8 +234,7 @@ final class RetentionModel {
     PrintedAdvice.of(head.config, decision, BROKERS).ifPresent(advice -> {
       Decision kept = copy().commit(advice.keep(head.config)).deploy();
       assertEquals(Outcome.APPLY, kept.outcome(), advice.message());
-      assertTrue(
-          RetentionDecisionsTest.keepsAsMuch(kept.config(), live, DEFAULTS), advice.message());
+      assertTrue(RetentionConfigs.keepsAsMuch(kept.config(), live, DEFAULTS), advice.message());
       if (!advice.confirmation().isEmpty()) {
         RetentionModel confirmed = copy().generate(head.config, advice.confirmation());
         if (advice.message().contains("remove restore")) {

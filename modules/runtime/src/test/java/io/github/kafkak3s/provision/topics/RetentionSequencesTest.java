@@ -26,7 +26,7 @@ class RetentionSequencesTest {
           "cleanup.policy=delete retention.ms=30 retention.bytes=5",
           "cleanup.policy=compact",
           "cleanup.policy=compact,delete min.compaction.lag.ms=3")
-      .map(RetentionDecisionsTest::config)
+      .map(RetentionConfigs::config)
       .toList();
 
   private static Map<String, Consumer<RetentionModel>> events() {

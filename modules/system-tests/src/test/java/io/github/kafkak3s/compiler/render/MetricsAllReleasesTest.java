@@ -77,7 +77,7 @@ class MetricsAllReleasesTest {
     runMonitoredScenario(
         release,
         true,
-        (cluster, lab) -> MetricNamesTest.assertMatchesRecordedMetrics(
+        (cluster, lab) -> RecordedMetrics.assertMatchesRecordedMetrics(
             MonitoringFixture.exporterVersion(), lab.scrape()));
   }
 

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
-import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertAcceptsOnlyClusterCaCertificates;
-import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertRefused;
+import static io.github.kafkak3s.compiler.render.AccessAssertions.assertAcceptsOnlyClusterCaCertificates;
+import static io.github.kafkak3s.compiler.render.AccessAssertions.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -197,7 +197,7 @@ public class TlsAllReleasesTest {
         GeneratedCluster.of(release, readGoldenKafkaYaml("secured", release))) {
       cluster.formatAndStartAll();
       cluster.runProvisioner();
-      SecuredClusterTest.assertAccessControl(cluster);
+      AccessAssertions.assertAccessControl(cluster);
     }
   }
 

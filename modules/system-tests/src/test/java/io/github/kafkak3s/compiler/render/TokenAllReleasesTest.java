@@ -1,6 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
-import static io.github.kafkak3s.compiler.render.SecuredClusterTest.assertRefused;
+import static io.github.kafkak3s.compiler.render.AccessAssertions.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

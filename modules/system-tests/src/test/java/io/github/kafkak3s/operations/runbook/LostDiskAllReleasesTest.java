@@ -86,7 +86,7 @@ class LostDiskAllReleasesTest {
         traffic.takeLongestGapMillis());
 
     // Convert to a dynamic quorum, which identifies voters by directory ID.
-    kubectl.run(RunbookAllReleasesTest.featuresCommand(
+    kubectl.run(UpgradeCommands.featuresCommand(
         cluster.runbook("docs/kafka-upgrades.md", POD), "upgrade --feature kraft.version=1"));
     loseDisk(cluster, page, kubectl);
     assertFalse(client.awaitQuorum(3, 3).observers().contains(1));

@@ -11,7 +11,7 @@ import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.LoopbackKubectl;
 import io.github.kafkak3s.loopback.Reproduces;
 import io.github.kafkak3s.loopback.Runbook;
-import io.github.kafkak3s.provision.GrowthAllReleasesTest;
+import io.github.kafkak3s.provision.GrowingClusters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,13 +63,12 @@ class LostMajorityAllReleasesTest {
     if (Reproduces.AffectedReleasesProvider.compareToMinorVersion(release, "4.1") >= 0) {
       return; // FormingAllReleasesTest covers this scenario for Kafka 4.1 and later.
     }
-    String forming = GrowthAllReleasesTest.yaml(release, 3).replace("false", "true");
+    String forming = GrowingClusters.yaml(release, 3).replace("false", "true");
     try (GeneratedCluster cluster = GeneratedCluster.of(release, forming)) {
       LoopbackClient client = startAndProduceRecords(cluster);
       loseDisks(cluster);
       for (String pod : PODS_WITH_LOST_DISK) {
-        cluster.switchKafkaYaml(
-            GrowthAllReleasesTest.yaml(release, 3) + "  reformat: [" + pod + "]\n");
+        cluster.switchKafkaYaml(GrowingClusters.yaml(release, 3) + "  reformat: [" + pod + "]\n");
         cluster.startNewPods(List.of(pod));
         GeneratedCluster.awaitReady(cluster.node(pod));
         assertEquals(1, client.partitions("old").size());
@@ -86,9 +85,9 @@ class LostMajorityAllReleasesTest {
       value = {},
       from = "4.2")
   void dynamicQuorumNeedsDirectoryIdOfLostDisk(String release) throws Exception {
-    String three = GrowthAllReleasesTest.yaml(release, 3);
+    String three = GrowingClusters.yaml(release, 3);
     try (GeneratedCluster cluster =
-        GeneratedCluster.forScaleUp(release, GrowthAllReleasesTest.yaml(release, 1), three)) {
+        GeneratedCluster.forScaleUp(release, GrowingClusters.yaml(release, 1), three)) {
       final LoopbackClient client = startAndProduceRecords(cluster);
       cluster.switchKafkaYaml(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.runbook;
 
+import static io.github.kafkak3s.operations.runbook.UpgradeCommands.featuresCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -163,13 +164,6 @@ public class RunbookAllReleasesTest {
       createTopicAndProduce(client, "later", 10);
       assertEquals(100, client.consume("orders", "all", 100));
     }
-  }
-
-  /** Returns the page's upgrade command with other arguments. */
-  static String featuresCommand(Runbook upgrades, String arguments) {
-    return upgrades
-        .findBlock("upgrade --metadata")
-        .replaceFirst("(?s)upgrade --metadata.*", arguments);
   }
 
   /** Retries a command while the controllers elect a leader, as the runbook instructs. */

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>it</groupId>
+  <artifactId>top</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <modules>
+    <module>platform</module>
+    <module>checks</module>
+  </modules>
+  <properties>
+    <kafka-k3s.skip>true</kafka-k3s.skip>
+  </properties>
+  <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>io.github.kafkak3s</groupId>
+          <artifactId>kafka-k3s-maven-plugin</artifactId>
+          <version>0.1.0-SNAPSHOT</version>
+          <configuration>
+            <skipLint>true</skipLint>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
+</project>

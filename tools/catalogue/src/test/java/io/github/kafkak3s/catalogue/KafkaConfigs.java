@@ -1,0 +1,41 @@
+package io.github.kafkak3s.catalogue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.github.kafkak3s.core.kafka.KafkaOption;
+import io.github.kafkak3s.core.kafka.KafkaReleases;
+import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.kafka.OptionScope;
+import io.github.kafkak3s.core.kafka.StartupConfigChecks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kafka.server.KafkaConfig;
+import org.apache.kafka.common.metrics.Sensor.RecordingLevel;
+import org.junit.jupiter.api.Test;
+
+/** Checks configs with Kafka's own parser. */
+final class KafkaConfigs {
+  static final Map<String, String> VALID_CONFIG = Map.of(
+      "process.roles", "broker,controller",
+      "node.id", "0",
+      "controller.quorum.voters", "0@127.0.0.1:9093",
+      "controller.listener.names", "CONTROLLER",
+      "listeners", "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
+      "log.dirs", "/var/lib/kafka/data/kraft");
+
+  private KafkaConfigs() {}
+
+  static boolean kafkaAccepts(Map<String, String> options) {
+    try {
+      // Kafka parses the recording level only when it creates its metrics.
+      RecordingLevel.forName(new KafkaConfig(options).getString("metrics.recording.level"));
+      return true;
+    } catch (RuntimeException e) {
+      return false;
+    }
+  }
+}
