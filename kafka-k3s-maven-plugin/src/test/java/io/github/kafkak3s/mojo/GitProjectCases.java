@@ -20,9 +20,11 @@ import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code plan}, {@code generate} and {@code check} in a real Git repository. */
+@Tag("slow")
 abstract class GitProjectCases {
   @Inject
   private Log log;

@@ -28,6 +28,7 @@ import org.apache.maven.api.plugin.testing.MojoTest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,6 +167,7 @@ class SecretsMojoTest {
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
+  @Tag("slow")
   void createsNoBackupPasswordOnceBackupsAreCommitted(SecretsMojo secrets) throws Exception {
     configureBackups(secrets, "");
     Path password = temporary.resolve("orders/orders-backup-password.yaml");
@@ -201,6 +203,7 @@ class SecretsMojoTest {
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
+  @Tag("slow")
   void createsNoPasswordForRepositoryOfAnotherEnvironment(SecretsMojo secrets) throws Exception {
     configureBackups(secrets, ENVIRONMENTS);
     writeBackupObjects("production");

@@ -16,6 +16,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class ReadinessTest {
     "kafka-2 is fenced, 0, 1, kafka-2 is fenced",
     "in sync, 61, 1, Kafka has not updated its status for a minute",
   })
+  @Tag("slow")
   void probePassesOnlyWithRecentInSyncStatus(
       String status, int ageSeconds, int exitCode, String output) throws Exception {
     Path file = Files.writeString(project.resolve("readiness"), status + "\n");

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which {@code kubectl port-forward} messages trigger a restart. */
 @Requires(Requirement.POSIX)
+@Tag("slow")
 class PortForwardTest {
   /**
    * A fake kubectl script. The forwarded port that it prints tells the test what happened: port 3

@@ -21,6 +21,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Other tests cover real brokers.
  */
 @Requires(Requirement.POSIX)
+@Tag("slow")
 class EmptyDiskTest {
   private static final int NODES = 3;
   private static final long TIMEOUT_SECONDS = 120;

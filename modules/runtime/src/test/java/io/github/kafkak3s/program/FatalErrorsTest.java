@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
 /** Runs the programs from their jars with a small heap. */
+@Tag("slow")
 class FatalErrorsTest {
   private static final int HEAP_MEBIBYTES = 16;
   private static final int TIMEOUT_SECONDS = 120;

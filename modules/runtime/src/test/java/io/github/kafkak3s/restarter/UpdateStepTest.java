@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +139,7 @@ class UpdateStepTest {
   }
 
   @Test
+  @Tag("slow")
   void isSafeInAllStatesOfThreePods() {
     Map<KafkaPod, String> states = new HashMap<>();
     List<KafkaPod> firsts = podInAllStates(states);

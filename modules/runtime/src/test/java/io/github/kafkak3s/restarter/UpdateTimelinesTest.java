@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * random times. This covers the failures that depend on time, which {@link UpdateSequencesTest}
  * omits.
  */
+@Tag("slow")
 class UpdateTimelinesTest {
   private static final int TICK = 10;
   private static final int START_SECONDS = 20;

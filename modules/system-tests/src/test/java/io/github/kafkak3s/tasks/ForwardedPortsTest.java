@@ -142,6 +142,7 @@ class ForwardedPortsTest {
   }
 
   @Test
+  @Tag("slow")
   void reportsMissingKubectlAndPortInUse() throws Exception {
     Path none = Files.createFile(directory.resolve("tls.properties"));
     List<Path> classes = proxyClassPath("4.3.1");

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class ReplicationAgreementTest {
   }
 
   @Test
+  @Tag("slow")
   void allSourcesOfATopicAgreeWithEachOtherAndWithTheProof() throws IOException {
     Random random = new Random(SEED);
     Set<String> seen = new TreeSet<>();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class ImportTaskTest {
 
   @ParameterizedTest
   @CsvSource({"33, 33", "200, 200", "9092, 997"})
+  @Tag("slow")
   void largeReplicaCountDoesNotAffectOtherFields(
       int sourceReplicas, int importedReplicas, @TempDir Path directory)
       throws IOException, TaskFailureException {

@@ -29,6 +29,9 @@ final class FluxSubstitutionOptOut {
         }
       }
     }
-    return tree instanceof String text && (text.contains("${") || text.contains("$$"));
+    // The search for one character is much faster, which matters for a jar in Base64.
+    return tree instanceof String text
+        && text.indexOf('$') >= 0
+        && (text.contains("${") || text.contains("$$"));
   }
 }

@@ -8,10 +8,12 @@ import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the plans of seeded random pairs of kafka.yaml files. */
+@Tag("slow")
 class PlanPropertyTest {
   private static final int PAIRS_PER_SEED = 40;
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Tests that {@code kubectl kustomize} outputs exactly the objects in a bundle's files. */
 @Requires(Requirement.KUBECTL)
+@Tag("slow")
 class KustomizeTest {
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")

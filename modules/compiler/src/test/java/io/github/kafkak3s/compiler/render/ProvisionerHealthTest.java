@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the provisioner's probes in a shell, and its alerts in Prometheus's rule tester. */
 @Requires(Requirement.LINUX)
+@Tag("slow")
 class ProvisionerHealthTest {
   private static final List<RenderedObject> OBJECTS = Renderer.render(
       Clusters.minimalCluster(

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class UsageMetricsTest {
 
   @Test
   @Requires(Requirement.PROMTOOL)
+  @Tag("slow")
   void alertsFireBeforeHeapOrDiskIsFull(@TempDir Path directory) throws Exception {
     Object rules = render("{alerts: true}", "kafka-prometheusrule.yaml").get("spec");
     Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules));

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the patterns of all JSON Schemas in a JavaScript engine, as editors and Ajv run them. */
 @Requires(Requirement.NODE)
+@Tag("slow")
 class SchemaPatternsTest {
   /** Prints the patterns that are not valid ECMA-262, and then the number of patterns. */
   private static final String SCRIPT = """

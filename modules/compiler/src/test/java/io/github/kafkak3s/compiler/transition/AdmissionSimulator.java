@@ -6,8 +6,6 @@ import dev.cel.common.CelException;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.JsonWriter;
-import io.github.kafkak3s.core.yaml.YamlLimits;
-import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
@@ -125,9 +123,9 @@ final class AdmissionSimulator {
   /** Returns the objects of a bundle by kind and name. */
   static Map<String, Map<String, Object>> parseObjects(Bundle bundle) {
     Map<String, Map<String, Object>> objects = new TreeMap<>();
-    bundle.files().forEach((file, text) -> {
-      if (!file.equals(Bundle.KUSTOMIZATION)) {
-        YamlReader.readAll(file, text, YamlLimits.MANIFESTS, new Findings()).forEach(node -> {
+    bundle.manifestFiles().forEach((name, file) -> {
+      if (!name.equals(Bundle.KUSTOMIZATION)) {
+        file.documents(name, new Findings()).forEach(node -> {
           @SuppressWarnings("unchecked")
           Map<String, Object> object = (Map<String, Object>) YamlTrees.toSortedTree(node);
           // Drop the large fields that no policy reads.

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,7 @@ class TransitionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"broker-pools-restart", "other-class"})
+  @Tag("slow")
   void toleratesTruncatedStatefulSet(String name, @TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of(name);
     List<Bundle> next = change.compileAfterChange();

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that Kustomize, which uses a different YAML parser, reads the written strings unchanged.
  */
 @Requires(Requirement.KUBECTL)
+@Tag("slow")
 class KustomizeRoundTripTest {
   /** Characters that Kustomize 5.5 to 5.8 cannot round-trip, however they are escaped. */
   private static final Pattern UNSUPPORTED_CHARACTERS =

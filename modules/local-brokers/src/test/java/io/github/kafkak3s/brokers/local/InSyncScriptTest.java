@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the readiness probe script in the images' shells, with a stub for {@code kafka-topics}. */
 @Requires({Requirement.LINUX, Requirement.DASH, Requirement.BUSYBOX, Requirement.BASH})
+@Tag("slow")
 class InSyncScriptTest {
   private static final String UNRELATED_PARTITIONS = """
       \tTopic: orders\tPartition: 0\tLeader: 7\tReplicas: 7,1,12\tIsr: 7,12\tElr: \tLastKnownElr:\s

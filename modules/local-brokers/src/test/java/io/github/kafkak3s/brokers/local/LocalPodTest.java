@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the pod lifecycle with shell scripts in place of Kafka. */
 @Requires(Requirement.POSIX)
+@Tag("slow")
 class LocalPodTest {
   @TempDir
   Path directory;

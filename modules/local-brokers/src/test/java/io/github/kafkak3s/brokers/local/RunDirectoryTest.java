@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -174,6 +175,7 @@ class RunDirectoryTest {
 
   @Test
   @Requires(Requirement.POSIX)
+  @Tag("slow")
   void rejectsDirectoryOfLiveOwnerWithoutLock() throws Exception {
     Process owner = new ProcessBuilder("sleep", "600").start();
     try {

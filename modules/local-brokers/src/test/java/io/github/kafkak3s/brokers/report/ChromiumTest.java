@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the HTML report in Chromium. */
 @Requires(Requirement.CHROMIUM)
+@Tag("slow")
 class ChromiumTest {
   private static final String PROGRAM = "chromium";
   private static final long TIMEOUT_SECONDS = 120;

@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * reason why Kustomize fails.
  */
 @Requires(Requirement.KUBECTL)
+@Tag("slow")
 class KustomizeConformanceTest {
   /** A comma-separated list of extra directories with kustomizations to compare. */
   private static final String EXTRA_DIRECTORIES =

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the simulated {@code sed} and {@code grep} with the GNU and BusyBox implementations. */
 @Requires({Requirement.LINUX, Requirement.BUSYBOX})
+@Tag("slow")
 class RealFiltersTest {
   private static final String TEMPLATE =
       "broker.id=0\nlisteners=A://${HOST}:9092\nmarks=a$b^c{HOST}|a|b+\n";

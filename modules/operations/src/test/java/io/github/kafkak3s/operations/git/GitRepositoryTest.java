@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Requires(Requirement.POSIX)
+@Tag("slow")
 class GitRepositoryTest {
   /** Hides the user's and the system's settings, such as {@code safe.directory=*}. */
   private static final Map<String, String> NO_GIT_CONFIG =

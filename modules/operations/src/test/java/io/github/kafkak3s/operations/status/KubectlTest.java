@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests cluster queries against a fake kubectl script that prints saved output and logs each call.
  */
 @Requires(Requirement.POSIX)
+@Tag("slow")
 class KubectlTest {
   private static final String FAKE_KUBECTL_SCRIPT = """
       #!/bin/sh

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class PodDeletionTest {
    * starting with an old revision.
    */
   @Test
+  @Tag("slow")
   void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
     CommittedManifests smallest = SimulatedStates.loadCommittedManifests("smallest");
     int next = 0;

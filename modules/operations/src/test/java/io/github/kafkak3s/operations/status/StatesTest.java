@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code status} messages for simulated healthy and broken clusters. */
@@ -58,6 +59,7 @@ class StatesTest {
 
   /** Each error must still be reported while another pod is in a transient state. */
   @Test
+  @Tag("slow")
   void transientStatesDoNotHideErrors() throws Exception {
     CommittedManifests committed = loadCommittedManifests("smallest");
     List<String> hidden = new ArrayList<>();
@@ -108,6 +110,7 @@ class StatesTest {
 
   /** Events and logs remain for an hour after recovery, and must not be reported as problems. */
   @Test
+  @Tag("slow")
   void ignoresOldEventsAndLogsAfterRecovery() throws Exception {
     List<String> outlived = new ArrayList<>();
     for (YamlNode state : loadStates()) {

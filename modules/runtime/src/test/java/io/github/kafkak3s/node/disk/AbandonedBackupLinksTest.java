@@ -12,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class AbandonedBackupLinksTest {
   }
 
   @Test
+  @Tag("slow")
   void deletesLinksOnAllVolumesOnlyAfterBackupWasKilled() throws Exception {
     List<Path> logDirectories =
         List.of(directory.resolve("first/kafka"), directory.resolve("second/nested/kafka"));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that no automatic election removes an acknowledged record from the last disk that has it.
  * For a longer search, set {@code -Dkafka-k3s.model.runs}.
  */
+@Tag("slow")
 class ElectionModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 

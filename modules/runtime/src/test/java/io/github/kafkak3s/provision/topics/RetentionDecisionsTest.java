@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,7 @@ class RetentionDecisionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "cleanup.policy=compact retention.bytes=9"})
+  @Tag("slow")
   void keepsWhatEitherSideKeepsAndEndsEachHoldInOneStep(String changedDefaults) {
     BrokerDefaults defaults = BrokerDefaults.uniform(with(DEFAULTS, changedDefaults));
     for (Map<String, String> live : CONFIGS) {
@@ -132,6 +134,7 @@ class RetentionDecisionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"retention.ms=2 retention.bytes=9", "retention.ms=-1", "cleanup.policy=compact"})
+  @Tag("slow")
   void deletesNothingOnBrokerThatStillHasOtherDefaults(String oldDefaults) {
     Map<String, String> running = with(DEFAULTS, oldDefaults);
     BrokerDefaults defaults = new BrokerDefaults(

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tries every short sequence of events on a {@link RetentionModel}. The system property
  * {@code kafka-k3s.retention.events} sets the length.
  */
+@Tag("slow")
 class RetentionSequencesTest {
   private record Visit(RetentionModel model, String history) {}
 

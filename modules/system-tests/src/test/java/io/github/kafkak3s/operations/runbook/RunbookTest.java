@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,6 +53,7 @@ class RunbookTest {
   @ParameterizedTest
   @MethodSource("pages")
   @Requires(Requirement.POSIX)
+  @Tag("slow")
   void commandsAreValidShellAndUseKnownTools(String page) throws Exception {
     for (String block : Runbook.of(page).blocks()) {
       Process shell =

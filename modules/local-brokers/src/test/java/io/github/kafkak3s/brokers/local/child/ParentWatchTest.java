@@ -8,9 +8,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a child process exits with its parent. */
+@Tag("slow")
 class ParentWatchTest {
   /** A main class that never exits by itself. */
   public static final class Sleeper {
