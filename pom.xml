@@ -371,13 +371,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- With the slow profile: leaves out the tests that belong to the full CI run (tools/README.md). -->
-      <id>short</id>
-      <properties>
-        <tests.excluded>full,all-releases,cluster</tests.excluded>
-      </properties>
-    </profile>
-    <profile>
       <!-- Only the tests that start real brokers of every supported Kafka release line. -->
       <id>all-releases</id>
       <properties>

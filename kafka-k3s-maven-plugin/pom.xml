@@ -278,12 +278,6 @@
       </properties>
     </profile>
     <profile>
-      <id>short</id>
-      <properties>
-        <builds.excluded>adoption/pom.xml,killed/pom.xml,local/pom.xml</builds.excluded>
-      </properties>
-    </profile>
-    <profile>
       <id>cluster</id>
       <build>
         <plugins>

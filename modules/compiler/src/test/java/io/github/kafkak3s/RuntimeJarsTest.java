@@ -106,7 +106,6 @@ class RuntimeJarsTest {
    * internals, which can move between releases.
    */
   @Tag("slow")
-  @Tag("full")
   @ParameterizedTest
   @FieldSource("io.github.kafkak3s.compiler.SampleBundles#RELEASES")
   void nodePackageCompilesAgainstEachKafkaRelease(String release, @TempDir Path output)

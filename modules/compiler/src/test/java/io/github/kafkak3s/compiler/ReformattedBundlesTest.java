@@ -46,7 +46,6 @@ class ReformattedBundlesTest {
   }
 
   @Tag("slow")
-  @Tag("full")
   @TestFactory
   Stream<DynamicTest> formattingDoesNotAffectOtherBundles() throws IOException {
     return ReleasedBundle.allExceptSample().map(this::toTest);

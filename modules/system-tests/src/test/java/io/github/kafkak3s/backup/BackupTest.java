@@ -13,7 +13,6 @@ import org.junit.jupiter.api.TestFactory;
  */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
-@Tag("full")
 class BackupTest {
   @TestFactory
   Stream<DynamicTest> backupAndRestore() {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the readiness condition that a rolling update waits for. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
-@Tag("full")
 class RollingUpdateTest {
   @Test
   void brokerIsReadyOnlyWhenReplicasAreInSync() throws Exception {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** Runs the manual's recipe for large records, with one broker instead of three. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
-@Tag("full")
 class LargeRecordsTest {
 
   private static final int RECORD_BYTES = 60 << 20;

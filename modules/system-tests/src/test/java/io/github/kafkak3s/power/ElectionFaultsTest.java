@@ -69,7 +69,6 @@ class ElectionFaultsTest {
 
   /** The setting comes first as a topic's override, and then as a static default. */
   @Test
-  @Tag("full")
   void waitsIfSyncingIsTurnedOnAfterTheCut() throws Exception {
     String spec = POOLS + "config: {log.flush.interval.messages: 1000000}";
     try (PoweredCluster cluster = PoweredCluster.start(RELEASE, spec)) {
@@ -137,7 +136,6 @@ class ElectionFaultsTest {
   }
 
   @Test
-  @Tag("full")
   void electsLeaderOfIdleTieredPartition(@TempDir Path remote) throws Exception {
     String spec = POOLS + """
         config:
@@ -172,7 +170,6 @@ class ElectionFaultsTest {
   }
 
   @Test
-  @Tag("full")
   void prefersEmptiedLogToStaleLog() throws Exception {
     String spec = POOLS + "config: {log.flush.start.offset.checkpoint.interval.ms: 300}";
     try (PoweredCluster cluster = PoweredCluster.start(RELEASE, spec)) {
@@ -197,7 +194,6 @@ class ElectionFaultsTest {
    * that {@code status} prints has removed the unregistered broker.
    */
   @Test
-  @Tag("full")
   void unregisteredBrokerBlocksOnlyPartitionThatNeedsAnotherOrder() throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
       cluster.administer("create uneven 2,0,1");
@@ -228,7 +224,6 @@ class ElectionFaultsTest {
 
   /** From Kafka 4.4, a reassignment must not name a cordoned broker. */
   @Test
-  @Tag("full")
   void cordonedBrokerStartsWithNewDisk() throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start("4.4.0", POOLS)) {
       cluster.administer("broker-config 2 cordoned.log.dirs *");
@@ -243,7 +238,6 @@ class ElectionFaultsTest {
 
   /** The round is paused on purpose, between reading the metadata and electing. */
   @Test
-  @Tag("full")
   void roundDoesNotUndoMoveThatEndsMeanwhile() throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
       cluster.administer("create moved 1,0", "produce moved 5 100");

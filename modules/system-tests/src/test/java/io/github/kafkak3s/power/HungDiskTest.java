@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
  */
 @Requires(Requirement.LINUX)
 @Tag("slow")
-@Tag("full")
 class HungDiskTest {
   private static final String SHUTDOWN = "Shutting down because the disk";
   private static final Pattern WAIT = Pattern.compile("disk.waitMillis=([0-9]+)");

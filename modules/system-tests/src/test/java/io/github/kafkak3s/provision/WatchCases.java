@@ -348,7 +348,7 @@ final class WatchCases {
     }
     pod.restartContainer();
 
-    pod.awaitPasses(Integer.getInteger("kafka-k3s.idlePasses", 100));
+    pod.awaitPasses(100);
     assertEquals(
         List.of(Provision.APPLIED_MESSAGE, Provision.SETTLED_MESSAGE),
         Files.readAllLines(pod.resolve("log")));

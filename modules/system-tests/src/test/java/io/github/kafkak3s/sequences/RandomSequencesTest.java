@@ -41,7 +41,6 @@ class RandomSequencesTest {
     assertInvariantsHold(selectedSequences());
   }
 
-  @Tag("full")
   @Test
   @DisabledIfSystemProperty(named = PROPERTY + ".replay", matches = ".+")
   void sequencesThatFoundBugsBreakNoInvariant() throws Exception {

@@ -130,7 +130,6 @@ class GeneratedBundleStartupTest {
    * Runs a rehearsal, checks the config, and simulates a disk loss and a shutdown, all on the same
    * three-node cluster.
    */
-  @Tag("full")
   @Test
   void clusterSurvivesRollingUpdateAndDiskLoss() throws Exception {
     Path files = SampleBundles.bundle("three-combined");

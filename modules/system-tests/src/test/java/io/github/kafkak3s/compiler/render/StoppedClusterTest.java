@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests stopping and restarting all pods at once, as the {@code stopped} field does. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
-@Tag("full")
 class StoppedClusterTest {
   private static final int RECORDS = 1000;
 
