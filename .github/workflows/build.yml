@@ -13,10 +13,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
-    name: Build and test
+  # The first four jobs run what .ci/run runs on one machine, apart from the end-to-end tests.
+  verify:
+    name: mvn verify
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp verify
+
+  checks:
+    name: Format, static analysis, reproducibility and fuzzers
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
         with:
@@ -29,8 +45,54 @@ jobs:
             25
             17
           cache: maven
-      # The end-to-end tests have their own jobs.
-      - run: .ci/run --full --skip-e2e
+      - name: Install the plugin from another directory
+        run: |
+          git clone -q . "$RUNNER_TEMP/copy"
+          mvn -B -ntp -f "$RUNNER_TEMP/copy" -DskipTests install
+      - run: .ci/checks "$RUNNER_TEMP/copy/kafka-k3s-maven-plugin/target/kafka-k3s-maven-plugin-0.1.0-SNAPSHOT.jar"
+
+  slow:
+    name: Slow tests (modules and Maven builds)
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/tools >>"$GITHUB_PATH"
+      - run: mvn -B -ntp -Pslow verify -pl '!modules/system-tests' -Dkafka-k3s.requireTools=true
+
+  slow-system:
+    name: Slow tests (${{ matrix.tests }})
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        # The last shard runs all packages that the other shards do not name.
+        tests:
+          - '**/backup/*Test,**/power/*Test'
+          - '**/provision/*Test,**/sequences/*Test'
+          - '**/*Test,!**/backup/*Test,!**/power/*Test,!**/provision/*Test,!**/sequences/*Test'
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: .ci/tools >>"$GITHUB_PATH"
+      - run: mvn -B -ntp -DskipTests install -pl modules/tasks -am
+      - env:
+          TESTS: ${{ matrix.tests }}
+        run: mvn -B -ntp -Pslow test -pl modules/system-tests "-Dtest=$TESTS" -Dkafka-k3s.requireTools=true
 
   platforms:
     name: README commands and goals (${{ matrix.os }})
@@ -52,6 +114,8 @@ jobs:
       - run: tools/platforms/goals "$RUNNER_TEMP/goals"
         shell: bash
       - run: mvn -B -ntp verify
+      # The tests that run Git, a shell or other programs depend most on the operating system.
+      - run: mvn -B -ntp -Pslow test -pl kafka-k3s-maven-plugin -am
 
   end-to-end:
     name: End-to-end on K3s (${{ matrix.tests }})

@@ -23,7 +23,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 import org.junit.jupiter.api.Test;
 
-/** Tests the goals with parameters injected by Maven. Full builds are tested in {@code src/it}. */
+/**
+ * Tests the goals with parameters injected by Maven. For whole builds, see
+ * {@link EmbeddedBuildCases}.
+ */
 @MojoTest
 @Basedir("src/test/resources/goals")
 class GoalsTest {

@@ -6,14 +6,16 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
+import io.github.kafkak3s.core.yaml.YamlScalar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The GitHub workflow lists the end-to-end classes by name, so an unlisted class never runs. */
+/** The GitHub workflow selects tests by name, so a test that no job selects never runs. */
 class WorkflowTest {
   private static final String WORKFLOW = ".github/workflows/build.yml";
 
@@ -24,6 +26,16 @@ class WorkflowTest {
   @Test
   void workflowRunsEveryEndToEndClassOnce() throws IOException {
     assertEquals(endToEndClasses(), classesInWorkflow(), "Update the matrix in " + WORKFLOW);
+  }
+
+  @Test
+  void lastShardOfSlowTestsRunsEverythingThatTheOthersLeaveOut() throws IOException {
+    List<String> shards = shardsOf("slow-system");
+    List<String> complement = new ArrayList<>(List.of("**/*Test"));
+    for (String shard : shards.subList(0, shards.size() - 1)) {
+      Stream.of(shard.split(",")).forEach(pattern -> complement.add("!" + pattern));
+    }
+    assertEquals(String.join(",", complement), shards.get(shards.size() - 1));
   }
 
   private static List<String> endToEndClasses() throws IOException {
@@ -39,13 +51,20 @@ class WorkflowTest {
   }
 
   private static List<String> classesInWorkflow() throws IOException {
+    return shardsOf("end-to-end").stream()
+        .flatMap(shard -> Stream.of(shard.split(",")))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the value of {@code -Dtest} in each shard of a job. */
+  private static List<String> shardsOf(String job) throws IOException {
     String text = Files.readString(CaseFiles.repositoryRoot().resolve(WORKFLOW));
     return YamlReader.readSingleDocument(WORKFLOW, text, YamlLimits.MANIFESTS, new Findings())
         .orElseThrow()
-        .scalarsAt("jobs", "end-to-end", "strategy", "matrix", "tests")
+        .scalarsAt("jobs", job, "strategy", "matrix", "tests")
         .stream()
-        .flatMap(job -> Stream.of(job.text().split(",")))
-        .sorted()
+        .map(YamlScalar::text)
         .toList();
   }
 }

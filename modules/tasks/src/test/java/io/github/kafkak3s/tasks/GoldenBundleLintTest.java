@@ -26,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +74,6 @@ class GoldenBundleLintTest {
    * supports. The expected differences from lint.txt are in lint-releases.txt.
    */
   @TestFactory
-  @Tag("slow")
   Stream<DynamicTest> goldenBundlesHaveNoLintErrorsOnAnyMinorVersion(@TempDir Path copies)
       throws IOException {
     return CaseFiles.cases("bundles").stream()

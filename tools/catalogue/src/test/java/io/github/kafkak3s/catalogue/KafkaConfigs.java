@@ -1,21 +1,8 @@
 package io.github.kafkak3s.catalogue;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.github.kafkak3s.core.kafka.KafkaOption;
-import io.github.kafkak3s.core.kafka.KafkaReleases;
-import io.github.kafkak3s.core.kafka.OptionCatalogue;
-import io.github.kafkak3s.core.kafka.OptionScope;
-import io.github.kafkak3s.core.kafka.StartupConfigChecks;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import kafka.server.KafkaConfig;
 import org.apache.kafka.common.metrics.Sensor.RecordingLevel;
-import org.junit.jupiter.api.Test;
 
 /** Checks configs with Kafka's own parser. */
 final class KafkaConfigs {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kafka.server.KafkaConfig;
-import org.apache.kafka.common.metrics.Sensor.RecordingLevel;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -100,9 +99,11 @@ class StartChecksTest {
   }
 
   private Optional<Long> numericValueOf(Map<String, String> options, String name) {
-    String text = options.getOrDefault(
-        name, catalogue.findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse(""));
-    return text.matches("-?[0-9]+") ? Optional.of(Long.parseLong(text)) : Optional.empty();
+    // Kafka ignores a property that its release does not define.
+    return catalogue
+        .findBrokerProperty(name)
+        .map(option -> options.getOrDefault(name, option.defaultValue().orElse("")))
+        .filter(text -> text.matches("-?[0-9]+"))
+        .map(Long::parseLong);
   }
-
 }
