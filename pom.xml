@@ -54,13 +54,8 @@
     <tests.excluded>slow,all-releases,cluster</tests.excluded>
     <!-- The limit for each test method. It only ends tests that hang. -->
     <tests.timeout>20m</tests.timeout>
-    <!-- The JIT compiler options of the test JVMs, which run for a few minutes at most. The optimizing compiler pays off only in
-         the hottest code, such as parsing and hashing, so its thresholds are raised, and branches and calls are not profiled. -->
-    <tests.jit>
-      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000
-      -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
-      -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls -XX:-C1ProfileVirtualCalls
-    </tests.jit>
+    <!-- A test JVM is too short-lived for the optimizing JIT compiler, which would take CPU time from the tests. -->
+    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- Set by the coverage profile. -->
     <coverage.agent/>
   </properties>

@@ -40,8 +40,6 @@
   </prerequisites>
 
   <properties>
-    <!-- These test classes are too short to gain from the optimizing JIT compiler. -->
-    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.version>3.9.16</maven.version>
     <!-- The builds in src/it that "mvn verify" runs. The slow profile runs the others. -->

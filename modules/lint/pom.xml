@@ -13,11 +13,6 @@
   <artifactId>kafka-k3s-lint</artifactId>
   <description>The rules, the failure analysis and the reports.</description>
 
-  <properties>
-    <!-- These test classes are too short to gain from the optimizing JIT compiler. -->
-    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.kafkak3s</groupId>

@@ -99,11 +99,8 @@ class StartChecksTest {
   }
 
   private Optional<Long> numericValueOf(Map<String, String> options, String name) {
-    // Kafka ignores a property that its release does not define.
-    return catalogue
-        .findBrokerProperty(name)
-        .map(option -> options.getOrDefault(name, option.defaultValue().orElse("")))
-        .filter(text -> text.matches("-?[0-9]+"))
-        .map(Long::parseLong);
+    String text = options.getOrDefault(
+        name, catalogue.findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse(""));
+    return text.matches("-?[0-9]+") ? Optional.of(Long.parseLong(text)) : Optional.empty();
   }
 }

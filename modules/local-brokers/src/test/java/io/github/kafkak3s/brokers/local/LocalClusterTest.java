@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a bundle's pods are prepared to run as local brokers. */
 @Requires(Requirement.LINUX)
+@Tag("slow")
 class LocalClusterTest {
   @TempDir
   Path directory;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how hand-written manifests are converted to local pods. */
 @Requires(Requirement.LINUX)
+@Tag("slow")
 class ThirdPartyPodsTest {
   private static final String RELEASE = "4.0.2";
 
