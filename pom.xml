@@ -45,7 +45,7 @@
     <!-- -DskipTests also skips the builds in src/it. -->
     <invoker.skip>${skipTests}</invoker.skip>
     <!-- The integration tests of the example start brokers, so they belong to the slow profile. -->
-    <skipITs>true</skipITs>
+    <example.skipITs>true</example.skipITs>
     <surefire.forks>2</surefire.forks>
     <!-- With -am, most modules do not contain the class that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -170,6 +170,15 @@
           <groupId>io.github.kafkak3s</groupId>
           <artifactId>kafka-k3s-maven-plugin</artifactId>
           <version>${project.version}</version>
+          <executions>
+            <execution>
+              <!-- Only the example's execution is skipped, so "mvn kafka-k3s:start" still works in that directory. -->
+              <id>kafka-brokers</id>
+              <configuration>
+                <skipITs>${example.skipITs}</skipITs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
@@ -217,6 +226,9 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <skipITs>${example.skipITs}</skipITs>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -360,7 +372,7 @@
         <module>example-project</module>
       </modules>
       <properties>
-        <skipITs>${skipTests}</skipITs>
+        <example.skipITs>${skipITs}</example.skipITs>
         <tests.included>slow</tests.included>
         <tests.excluded>all-releases,cluster</tests.excluded>
       </properties>

@@ -57,7 +57,7 @@ class PreviousBundleTest {
   private Path project;
 
   @TestFactory
-  Stream<DynamicTest> readsBackUpgradedBundlesOfAllReleases() throws IOException {
+  Stream<DynamicTest> readsBackUpgradedBundleOfEachDefaultsVersion() throws IOException {
     return ReleasedBundle.sample()
         .map(each -> each.toDynamicTest(() -> assertReadsBackAfterUpgrade(each)));
   }

@@ -29,9 +29,6 @@ final class FluxSubstitutionOptOut {
         }
       }
     }
-    // The search for one character is much faster, which matters for a jar in Base64.
-    return tree instanceof String text
-        && text.indexOf('$') >= 0
-        && (text.contains("${") || text.contains("$$"));
+    return tree instanceof String text && (text.contains("${") || text.contains("$$"));
   }
 }
