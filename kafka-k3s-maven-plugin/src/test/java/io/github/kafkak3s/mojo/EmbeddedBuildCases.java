@@ -67,9 +67,11 @@ abstract class EmbeddedBuildCases {
     MavenExecutionRequest request = createRequest(workingDirectory, arguments);
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     PrintStream originalOut = System.out;
+    PrintStream originalErr = System.err;
     // The commands that the goals suggest are relative to the working directory.
     String originalDirectory = System.setProperty("user.dir", workingDirectory.toString());
     System.setOut(new PrintStream(log, true, UTF_8));
+    System.setErr(System.out);
     try {
       MavenExecutionResult result = maven.execute(request);
       for (Throwable failure : result.getExceptions()) {
@@ -78,6 +80,7 @@ abstract class EmbeddedBuildCases {
       return new Outcome(!result.hasExceptions(), log.toString(UTF_8).replace("\r\n", "\n"));
     } finally {
       System.setOut(originalOut);
+      System.setErr(originalErr);
       System.setProperty("user.dir", originalDirectory);
     }
   }

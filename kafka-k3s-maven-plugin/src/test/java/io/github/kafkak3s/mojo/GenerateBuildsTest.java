@@ -37,10 +37,12 @@ class GenerateBuildsTest extends EmbeddedBuildCases {
 
     mvn("kafka-k3s:generate -Dkafka-k3s.skip")
         .passed()
-        .prints("Skipping generate: kafka-k3s.skip is set");
+        .prints("Skipping generate: kafka-k3s.skip is set")
+        .omits("Exception in");
     mvn("kafka-k3s:generate -Dkafka-k3s.generate.skip")
         .passed()
-        .prints("Skipping generate: kafka-k3s.generate.skip is set");
+        .prints("Skipping generate: kafka-k3s.generate.skip is set")
+        .omits("Exception in");
 
     assertFalse(exists("deploy"));
   }
@@ -84,7 +86,7 @@ class GenerateBuildsTest extends EmbeddedBuildCases {
     copyProject("environments");
 
     mvn("kafka-k3s:generate kafka-k3s:check -Dkafka-k3s.environment=prod").passed();
-    mvn("verify").failed();
+    mvn("verify").failed().prints("deploy is out of date with kafka.yaml");
     mvn("kafka-k3s:generate verify").passed();
 
     assertEquals(

@@ -92,6 +92,7 @@ class LintBuildsTest extends EmbeddedBuildCases {
   @Test
   void failsForDirectoryWithOnlyReports() throws Exception {
     mvn("kafka-k3s:lint").failed();
+    assertTrue(exists("target/kafka-k3s/lint.json"));
 
     mvn("kafka-k3s:lint -Dkafka-k3s.manifests=target")
         .failed()

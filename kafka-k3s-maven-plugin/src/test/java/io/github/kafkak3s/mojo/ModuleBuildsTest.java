@@ -10,6 +10,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the goals in projects with several modules or several executions. */
 class ModuleBuildsTest extends EmbeddedBuildCases {
+  private static final String SAME_CLUSTER_WARNING =
+      "shop.yaml and billing.yaml both describe the cluster bus-dev/bus";
+
   @Test
   void teamFilesCompileToTheManifestsOfOneFile() throws Exception {
     copyProject("teams");
@@ -53,11 +56,11 @@ class ModuleBuildsTest extends EmbeddedBuildCases {
             "check covers only one environment, because pom.xml sets <environment> for all goals")
         .prints("lint ignores \"-Dkafka-k3s.failOn=error\", because pom.xml sets <failOn> to never")
         .prints("shop.yaml was not started, because only the execution \"shop\" names it");
-    assertEquals(
-        1, build.count("shop.yaml and billing.yaml both describe the cluster bus-dev/bus"));
+    assertEquals(1, build.count(SAME_CLUSTER_WARNING));
     mvn("verify -Dkafka-k3s.environment=prod")
         .failed()
-        .prints("k8s/shop is out of date with shop.yaml");
+        .prints("k8s/shop is out of date with shop.yaml")
+        .omits(SAME_CLUSTER_WARNING);
     assertFalse(exists("deploy"));
   }
 
@@ -69,7 +72,10 @@ class ModuleBuildsTest extends EmbeddedBuildCases {
 
     mvn("kafka-k3s:status -Dkafka-k3s.status=.")
         .failed()
-        .prints("billing.yaml (mvn kafka-k3s:status@billing)");
+        .prints("billing.yaml (mvn kafka-k3s:status@billing)")
+        .omits(SAME_CLUSTER_WARNING);
+
+    assertFalse(exists("deploy"));
   }
 
   /** The invalid port keeps the goal from calling kubectl. */
@@ -80,7 +86,8 @@ class ModuleBuildsTest extends EmbeddedBuildCases {
     mvn("kafka-k3s:generate kafka-k3s:forward -Dkafka-k3s.file=billing.yaml"
             + " -Dkafka-k3s.environment=prod -Dkafka-k3s.forward.port=none")
         .failed()
-        .prints("is not a port");
+        .prints("is not a port")
+        .omits(SAME_CLUSTER_WARNING);
 
     assertTrue(exists("k8s/billing/prod"));
     assertFalse(exists("k8s/shop/prod"));

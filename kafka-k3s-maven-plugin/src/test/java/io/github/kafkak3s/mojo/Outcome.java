@@ -1,5 +1,6 @@
 package io.github.kafkak3s.mojo;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,7 @@ record Outcome(boolean hasPassed, String output) {
   }
 
   Outcome prints(String text) {
-    assertTrue(output.contains(text), () -> text + "\nis not in\n" + output);
+    assertContains(text, output);
     return this;
   }
 

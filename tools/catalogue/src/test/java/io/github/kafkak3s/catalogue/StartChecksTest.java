@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import kafka.server.KafkaConfig;
 import org.junit.jupiter.api.Test;
 
 /**
