@@ -93,7 +93,12 @@ final class VersionSelector {
     if (requestsRestart || options.upgrade() == UpgradeScope.PROGRAMS) {
       tryVersions(
           Upgrades.toNewest(
-              versions, Part.PROVISIONER, Part.BACKUP, Part.RESTARTER, Part.ADMISSION_POLICY),
+              versions,
+              Part.PROVISIONER,
+              Part.BACKUP,
+              Part.RESTARTER,
+              Part.ADMISSION_POLICY,
+              Part.DECLARED_VOLUMES),
           "the current programs and admission policy");
     } else {
       upgradeChangedPrograms(previousLevel);

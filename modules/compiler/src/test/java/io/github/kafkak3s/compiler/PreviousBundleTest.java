@@ -125,7 +125,9 @@ class PreviousBundleTest {
         Part.RESTARTER,
         true,
         Part.ADMISSION_POLICY,
-        cluster.hasAdmissionPolicy());
+        cluster.hasAdmissionPolicy(),
+        Part.DECLARED_VOLUMES,
+        cluster.hasDeclaredVolumes());
     Stream.of(Part.values())
         .filter(isPresent::get)
         .forEach(part -> assertEquals(cluster.versions().of(part), read.of(part), part.name()));

@@ -14,6 +14,7 @@ import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.compiler.version.ReleasedProgram;
+import io.github.kafkak3s.compiler.version.VolumeVersion;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.io.IOException;
@@ -65,6 +66,7 @@ final class ReleasedProvisioners {
         initialLevel,
         versions.provisioner(),
         versions.admissionPolicy(),
+        VolumeVersion.SECOND,
         versions.releasedJars(),
         true);
   }
@@ -99,6 +101,7 @@ final class ReleasedProvisioners {
         level,
         version,
         AdmissionPolicyVersion.THIRD,
+        VolumeVersion.SECOND,
         Map.of(BundledProgram.PROVISION, new ReleasedProgram(version, List.of(jar))),
         true);
   }

@@ -121,6 +121,13 @@ class UpgradeTest {
   }
 
   @Test
+  void upgradeProtectsDeclaredVolumes() throws IOException {
+    writeReleasedProject(new ReleasedBundle("declared-volumes", Level.DNS_OUTAGES), project);
+
+    assertPlan("declared-volumes", planOf(upgrade(UpgradeScope.PROGRAMS)));
+  }
+
+  @Test
   void plansNewAdmissionPolicyByItsEffects() throws IOException {
     writeReleasedProject(new ReleasedBundle("admission-policy", Level.IN_SYNC_READINESS), project);
 

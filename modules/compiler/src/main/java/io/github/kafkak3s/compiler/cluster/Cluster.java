@@ -215,6 +215,10 @@ public record Cluster(
     return versions.detectsBootstrapAutomatically(release);
   }
 
+  public boolean hasDeclaredVolumes() {
+    return pools.stream().anyMatch(pool -> !pool.declaredVolumes().isEmpty());
+  }
+
   public boolean hasExporter() {
     return metrics().flatMap(Metrics::exporterImage).isPresent();
   }

@@ -13,10 +13,12 @@ import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.compiler.version.ReleasedJars;
 import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.compiler.version.Upgrades;
+import io.github.kafkak3s.compiler.version.VolumeVersion;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +34,7 @@ public final class VersionReader {
   /** Rejects a bundle that this plugin would downgrade. */
   static void rejectNewerVersions(BundleFiles files) {
     levelsIn(files);
+    volumeVersionIn(files);
     for (K8sObject map : files.objectsOfKind("ConfigMap")) {
       readVersion(map, VersionAnnotations.PROGRAM, ProgramVersion.values());
     }
@@ -67,6 +70,7 @@ public final class VersionReader {
         initialLevel,
         isJob ? ProgramVersion.JOB : deploymentVersionOf(programs),
         policy,
+        volumeVersionIn(files),
         programs,
         hasEarlyFormatGuard);
   }
@@ -96,6 +100,15 @@ public final class VersionReader {
     boolean readsDrain = policy.node().scalarsAt("spec").stream()
         .anyMatch(expression -> expression.text().contains(MembershipAnnotations.DRAINING));
     return readsDrain ? AdmissionPolicyVersion.THIRD : AdmissionPolicyVersion.SECOND;
+  }
+
+  private static VolumeVersion volumeVersionIn(BundleFiles files) {
+    return files.objectsOfKind("PersistentVolume").stream()
+        .filter(volume -> volume.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
+        .map(volume -> readVersion(volume, VersionAnnotations.VOLUME, VolumeVersion.values())
+            .orElse(VolumeVersion.FIRST))
+        .max(Comparator.naturalOrder())
+        .orElse(Upgrades.NEWEST.volumes());
   }
 
   private static ProgramVersion deploymentVersionOf(Map<BundledProgram, ReleasedProgram> programs) {

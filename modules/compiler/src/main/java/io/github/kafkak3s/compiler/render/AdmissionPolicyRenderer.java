@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -60,8 +61,12 @@ public final class AdmissionPolicyRenderer {
   }
 
   public static String renderSpecYaml(Cluster cluster) {
-    return fillPlaceholders(
-        Resources.readText(AdmissionPolicyRenderer.class, "admission-policy.yaml"), cluster);
+    String template = Resources.readText(AdmissionPolicyRenderer.class, "admission-policy.yaml");
+    if (cluster.hasDeclaredVolumes() && cluster.has(Feature.POLICY_KEEPS_VOLUMES_BOUND)) {
+      template = template.replace("statefulsets/scale]", "statefulsets/scale, persistentvolumes]")
+          + Resources.readText(AdmissionPolicyRenderer.class, "volume-validation.yaml");
+    }
+    return fillPlaceholders(template, cluster);
   }
 
   public static String fillPlaceholders(String template, Cluster cluster) {

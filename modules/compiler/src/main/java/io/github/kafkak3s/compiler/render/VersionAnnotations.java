@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.compiler.version.Version;
+import io.github.kafkak3s.compiler.version.VolumeVersion;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.Map;
 
@@ -25,6 +26,9 @@ public final class VersionAnnotations {
   /** Reserved for admission policies after {@link AdmissionPolicyVersion#THIRD}. */
   public static final String POLICY = "kafka-k3s/policy-version";
 
+  /** On the declared volumes, from their second version. */
+  public static final String VOLUME = "kafka-k3s/volume-version";
+
   private VersionAnnotations() {}
 
   /** Adds the annotations that belong on an already patched object. */
@@ -34,6 +38,10 @@ public final class VersionAnnotations {
       if (versions.initialLevel() != versions.level()) {
         add(object, FORMED_WITH, versions.initialLevel());
       }
+    }
+    if (versions.volumes() != VolumeVersion.FIRST
+        && "PersistentVolume".equals(object.get("kind"))) {
+      add(object, VOLUME, versions.volumes());
     }
     for (BundledProgram program : BundledProgram.values()) {
       if (YamlTrees.valueAt(object, "binaryData", program.fileName()) != null

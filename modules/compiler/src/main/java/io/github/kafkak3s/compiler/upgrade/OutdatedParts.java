@@ -19,7 +19,8 @@ public record OutdatedParts(Cluster cluster) {
       Part.PROVISIONER, "provisioner",
       Part.BACKUP, "backup program",
       Part.RESTARTER, "restarter",
-      Part.ADMISSION_POLICY, "admission policy"));
+      Part.ADMISSION_POLICY, "admission policy",
+      Part.DECLARED_VOLUMES, "volume protection"));
 
   /** Returns the names of the outdated parts that can be upgraded without restarting Kafka. */
   public List<String> withoutRestart() {
@@ -70,6 +71,7 @@ public record OutdatedParts(Cluster cluster) {
       case BACKUP -> cluster.backup().isPresent();
       case RESTARTER -> cluster.hasRestarter() || cluster.restarterDeletesStuckJobs();
       case ADMISSION_POLICY -> cluster.hasAdmissionPolicy();
+      case DECLARED_VOLUMES -> cluster.hasDeclaredVolumes();
     };
   }
 
@@ -103,6 +105,7 @@ public record OutdatedParts(Cluster cluster) {
             && PodSpecFields.provisionerSchedulingFields(cluster.spec()).containsKey("tolerations");
       case CERTIFICATE_RELOAD -> cluster.security().isPresent();
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
+      case POLICY_KEEPS_VOLUMES_BOUND -> cluster.hasAdmissionPolicy();
       default -> true;
     };
   }

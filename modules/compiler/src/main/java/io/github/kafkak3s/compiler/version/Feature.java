@@ -198,7 +198,13 @@ public enum Feature {
       .fixes("The old admission policy does not survive kubectl delete -k.")),
   POLICY_REQUIRES_DRAIN(policy(AdmissionPolicyVersion.THIRD)
       .effect("rejects removing a broker before its drain is deployed")
-      .fixes("The old admission policy allows removing a broker before its drain is deployed."));
+      .fixes("The old admission policy allows removing a broker before its drain is deployed.")),
+
+  IGNORED_OLD_VOLUMES(volumes(VolumeVersion.SECOND)
+      .fixes("Argo CD stays OutOfSync after a declared volume is moved or removed.")),
+  POLICY_KEEPS_VOLUMES_BOUND(volumes(VolumeVersion.SECOND)
+      .effect("rejects unbinding a declared volume")
+      .fixes("The old admission policy lets kubectl replace unbind the declared volumes."));
 
   /** The subject that is at risk without a feature. */
   public enum Concern {
@@ -256,6 +262,10 @@ public enum Feature {
 
   private static Row policy(AdmissionPolicyVersion since) {
     return new Row(Part.ADMISSION_POLICY, since);
+  }
+
+  private static Row volumes(VolumeVersion since) {
+    return new Row(Part.DECLARED_VOLUMES, since);
   }
 
   /** Returns the features that exactly one of two versions has, if they have a described effect. */

@@ -20,6 +20,7 @@ public record OutputVersions(
     Level initialLevel,
     ProgramVersion provisioner,
     AdmissionPolicyVersion admissionPolicy,
+    VolumeVersion volumes,
     Map<BundledProgram, ReleasedProgram> releasedJars,
     boolean hasEarlyFormatGuard) {
   public boolean has(Feature feature) {
@@ -36,6 +37,7 @@ public record OutputVersions(
       case BACKUP -> ofJars(BundledProgram.BACKUP);
       case RESTARTER -> ofJars(BundledProgram.RESTARTER);
       case ADMISSION_POLICY -> admissionPolicy;
+      case DECLARED_VOLUMES -> volumes;
     };
   }
 

@@ -20,6 +20,7 @@ public final class Upgrades {
         initialLevel,
         BundledProgram.PROVISION.builtVersion(),
         last(AdmissionPolicyVersion.values()),
+        last(VolumeVersion.values()),
         Map.of(),
         true);
   }
@@ -48,7 +49,7 @@ public final class Upgrades {
         : upgrade(from, next, Set.of(Part.NODE_JAR));
   }
 
-  /** Upgrades programs or the admission policy, and keeps the defaults version. */
+  /** Upgrades parts other than the Kafka pods, and keeps the defaults version. */
   public static OutputVersions toNewest(OutputVersions from, Part... parts) {
     return upgrade(from, from.level(), Set.of(parts));
   }
@@ -59,6 +60,7 @@ public final class Upgrades {
         from.initialLevel(),
         from.provisioner(),
         from.admissionPolicy(),
+        from.volumes(),
         from.releasedJars(),
         true);
   }
@@ -71,6 +73,7 @@ public final class Upgrades {
         from.initialLevel(),
         parts.contains(Part.PROVISIONER) ? NEWEST.provisioner() : from.provisioner(),
         parts.contains(Part.ADMISSION_POLICY) ? NEWEST.admissionPolicy() : from.admissionPolicy(),
+        parts.contains(Part.DECLARED_VOLUMES) ? NEWEST.volumes() : from.volumes(),
         Map.copyOf(kept),
         from.hasEarlyFormatGuard());
   }

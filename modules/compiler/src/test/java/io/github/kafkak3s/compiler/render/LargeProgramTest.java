@@ -18,6 +18,7 @@ import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.compiler.version.ReleasedProgram;
+import io.github.kafkak3s.compiler.version.VolumeVersion;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlWriter;
@@ -139,6 +140,7 @@ class LargeProgramTest {
         Level.LIVE_READINESS,
         ProgramVersion.MEMORY,
         AdmissionPolicyVersion.THIRD,
+        VolumeVersion.SECOND,
         Map.of(BundledProgram.PROVISION, new ReleasedProgram(ProgramVersion.MEMORY, jars)),
         true);
     Cluster cluster = ClusterResolver.resolve(
