@@ -82,6 +82,36 @@ class DeclaredVolumesLintTest {
     assertEquals(isBroken, !errors.isEmpty(), errors::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      path: /tmp/kafka                      | [ERROR]   | false
+      path: /run/kafka                      | [ERROR]   | false
+      path: /var/run/kafka/                 | [ERROR]   | false
+      path: /dev/shm                        | [ERROR]   | false
+      volumes: 2, path: [/mnt/a, /tmp/b]    | [ERROR]   | false
+      directories: {data-kafka-1: /tmp/one} | [WARNING] | false
+      path: /var/tmp/kafka                  | [WARNING] | true
+      path: /run/media/ops/ssd              | []        | true
+      path: /tmpdisk/kafka                  | []        | true
+      path: /mnt/tmp                        | []        | true
+      """)
+  void provesPowerCutOnlyForLastingDirectories(String storage, String severities, boolean isProven)
+      throws IOException {
+    String fields = "nodes: [a, b, c], " + storage;
+    String guarantee = "guarantees: {durability: {powerCut: true}}";
+    List<Finding> found = findings("KK6018", "required", fields, guarantee);
+    assertEquals(severities, found.stream().map(Finding::severity).toList().toString());
+    assertEquals(isProven, findings("KK3508", "required", fields, guarantee).isEmpty());
+  }
+
+  @Test
+  void onlyWarnsOfTemporaryDirectoryWithoutGuarantee() throws IOException {
+    List<Finding> found = findings("KK6018", "required", "nodes: [a, b, c], path: /tmp/kafka", "");
+    assertEquals(
+        List.of(Severity.WARNING), found.stream().map(Finding::severity).toList());
+    assertEquals(STORAGE + "path", found.get(0).location().pointer());
+  }
+
   @Test
   void notesEnvironmentsThatShareADirectory() throws IOException {
     Compilation compilation = compile(
@@ -105,6 +135,7 @@ class DeclaredVolumesLintTest {
   }
 
   private Compilation compile(String spread, String storage, String fields) throws IOException {
+    String withPath = storage.contains("path:") ? storage : "path: /mnt/kafka, " + storage;
     Path file =
         Files.writeString(project.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
@@ -113,9 +144,9 @@ class DeclaredVolumesLintTest {
         spec:
           version: 4.3.1
           nodePools:
-            kafka: {replicas: 3, spread: %s, storage: {size: 100Gi, path: /mnt/kafka, %s}}
+            kafka: {replicas: 3, spread: %s, storage: {size: 100Gi, %s}}
           %s
-        """.formatted(spread, storage, fields));
+        """.formatted(spread, withPath, fields));
     Findings findings = new Findings();
     return KafkaCompiler.compile(project, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.TemporaryStorage;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -58,8 +60,13 @@ public record PowerCut(
     return losses.stream().reduce((first, next) -> next.millis() > first.millis() ? next : first);
   }
 
-  /** Returns the result, or empty if a setting is unknown or a broker has no persistent disk. */
-  static Optional<PowerCut> of(KafkaCluster cluster, List<DeclaredTopic> topics) {
+  /** Returns the result, or empty if a setting is unknown or a disk is not persistent. */
+  static Optional<PowerCut> of(
+      ManifestModel bundle, KafkaCluster cluster, List<DeclaredTopic> topics) {
+    if (TemporaryStorage.findAllIn(bundle, cluster).stream()
+        .anyMatch(TemporaryStorage::isEmptiedByReboot)) {
+      return Optional.empty();
+    }
     List<Loss> losses = new ArrayList<>();
     List<String> ignored = new ArrayList<>();
     for (KafkaNode broker : cluster.brokers()) {

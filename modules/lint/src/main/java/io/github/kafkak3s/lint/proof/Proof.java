@@ -123,7 +123,7 @@ public record Proof(
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         findJwksUrl(cluster),
         K3sDependencies.of(cluster, bundle.context().nodes()),
-        gap.isPresent() ? Optional.empty() : PowerCut.of(cluster, reader.createdTopics()),
+        gap.isPresent() ? Optional.empty() : PowerCut.of(bundle, cluster, reader.createdTopics()),
         blockers,
         model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());

@@ -17,16 +17,19 @@ public final class TopicProofs {
   private final FailureModel model;
   private final List<TopicGroup> topics;
   private final List<DeclaredTopic> declaredTopics;
+  private final ManifestModel bundle;
   private final KafkaCluster cluster;
 
   private TopicProofs(
       FailureModel model,
       List<TopicGroup> topics,
       List<DeclaredTopic> declaredTopics,
+      ManifestModel bundle,
       KafkaCluster cluster) {
     this.model = model;
     this.topics = topics;
     this.declaredTopics = declaredTopics;
+    this.bundle = bundle;
     this.cluster = cluster;
   }
 
@@ -40,7 +43,7 @@ public final class TopicProofs {
     return reader
         .read()
         .flatMap(model -> TopicGroup.ofEachTopic(cluster, bundle.context().minIsr(), declared, true)
-            .map(topics -> new TopicProofs(model, topics, declared, cluster)));
+            .map(topics -> new TopicProofs(model, topics, declared, bundle, cluster)));
   }
 
   /** Returns the default topics first, and then each internal and declared topic. */
@@ -60,7 +63,7 @@ public final class TopicProofs {
   }
 
   Optional<PowerCut> powerCut() {
-    return PowerCut.of(cluster, declaredTopics);
+    return PowerCut.of(bundle, cluster, declaredTopics);
   }
 
   /** Returns the names of the topics for which an out-of-sync replica can become the leader. */
