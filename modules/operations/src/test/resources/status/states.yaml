@@ -2367,6 +2367,65 @@ changes:
   PersistentVolume/*: {status: {phase: Released}}
   PersistentVolumeClaim/data-kafka-2: {spec: {storageClassName: kafka-k3s-declared, volumeName: null}, status: {phase: Pending}}
 ---
+state: declared volume after kubectl replace
+bundle: volumes
+changes:
+  PersistentVolumeClaim/data-kafka-2: {status: {phase: Lost}}
+  PersistentVolume/*: {status: {phase: Available}}
+---
+state: declared volume of a Lost PVC has the uid of another PVC
+bundle: volumes
+changes:
+  PersistentVolumeClaim/data-kafka-2: {status: {phase: Lost}}
+  PersistentVolume/*: {status: {phase: Released}}
+---
+state: declared volume of a Lost PVC was deleted
+bundle: volumes
+changes:
+  PersistentVolumeClaim/data-kafka-2: {status: {phase: Lost}}
+  PersistentVolume/*: null
+---
+state: declared volume of a Lost PVC is reserved for another name
+bundle: volumes
+changes:
+  PersistentVolumeClaim/data-kafka-2: {status: {phase: Lost}}
+  PersistentVolume/*: {spec: {claimRef: {name: other}}}
+---
+state: declared node has another hostname label
+bundle: volumes
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."
+changes:
+  Node/node-3: {metadata: {labels: {kubernetes.io/hostname: 192.0.2.3}}}
+---
+state: declared node is mistyped or has not joined
+bundle: volumes
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."
+changes:
+  Node/node-3: null
+---
+state: declared node was corrected after the PVC was bound
+bundle: volumes
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."
+changes:
+  PersistentVolumeClaim/data-kafka-2: {spec: {volumeName: mistyped}}
+  PersistentVolume/mistyped:
+    kind: PersistentVolume
+    metadata: {name: mistyped}
+    spec:
+      local: {path: /mnt/kafka/kafka/data-kafka-2}
+      nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node3]}]}]}}
+---
+state: declared hostname belongs to a cordoned node of another name
+bundle: volumes
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match PersistentVolume's node affinity."
+changes:
+  Node/node-3: null
+  Node/shed: {kind: Node, metadata: {name: shed, labels: {kubernetes.io/hostname: node-3}}, spec: {unschedulable: true}}
+---
 state: PVC of a declared volume is being deleted
 bundle: volumes
 changes:

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.status.advice.Advice;
@@ -25,6 +27,7 @@ import io.github.kafkak3s.operations.status.collect.ClusterCollector;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import java.io.BufferedReader;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +40,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -339,6 +343,33 @@ class DataSafetyTest {
     }
     assertTrue(failures > 50, failures + " failures");
     assertEquals(List.of(), harmful);
+  }
+
+  /** The simulated uid of an object is its kind and name. */
+  @Tag("slow")
+  @Requires(Requirement.POSIX)
+  @ParameterizedTest
+  @CsvSource({"PersistentVolumeClaim/data-kafka-0, 3", "recreated, 0"})
+  void repeatedCleanupKeepsRecreatedPvcs(String uid, long deletions) throws Exception {
+    YamlNode wrongClass = YamlNodes.parse("""
+        {unscheduled: pod has unbound immediate PersistentVolumeClaims,
+         changes: {PersistentVolumeClaim/*: {spec: {storageClassName: fast, volumeName: null}, status: {phase: Pending}}}}""");
+    String help =
+        new SimulatedKubernetes(threeBrokers, wrongClass).problems().get(0).help();
+    String command = Pattern.compile("kubectl .* delete pvc .*")
+        .matcher(help)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group();
+    String kubectl = "kubectl() { echo \"$* uid: " + uid + "\"; }; ";
+
+    Process shell = new ProcessBuilder("sh", "-c", kubectl + command).start();
+
+    try (BufferedReader output = shell.inputReader()) {
+      assertEquals(
+          deletions, output.lines().filter(line -> line.contains(" delete ")).count());
+    }
   }
 
   @ParameterizedTest

@@ -66,11 +66,27 @@ public record PodDeletion(StatusContext context) {
         .filter(claim -> !PodState.isBeingDeleted(claim))
         .map(K8sObject::name)
         .toList();
-    String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
+    String first = claims.isEmpty()
+        ? ""
+        : samePvcCondition(claims.get(0)) + deletePvcsCommand(claims) + " --wait=false && ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
         .orElse("other Kafka nodes have a copy of all the pod's data, so it is safe to run " + first
             + deletePodsCommand(List.of(pod)));
+  }
+
+  /**
+   * Returns the start of an {@code &&} chain that stops once a PVC has been recreated. Without it,
+   * running a deletion again would delete the new PVC of the same name, with its records.
+   */
+  public String samePvcCondition(String name) {
+    String uid = context
+        .live()
+        .find("PersistentVolumeClaim", name)
+        .orElseThrow()
+        .node()
+        .textAt("metadata", "uid");
+    return context.kubectlCommand("get pvc " + name + " -o yaml | grep -q 'uid: " + uid + "' && ");
   }
 
   /**
@@ -79,7 +95,7 @@ public record PodDeletion(StatusContext context) {
    */
   public String deletePvcsCommand(List<String> names) {
     String claims = "pvc " + String.join(" ", names);
-    String mark = context.kubectlCommand("annotate " + claims + " kafka-k3s/delete=yes; ");
+    String mark = context.kubectlCommand("annotate " + claims + " kafka-k3s/delete=yes && ");
     return (context.committed().hasKind("ValidatingAdmissionPolicy") ? mark : "")
         + context.kubectlCommand("delete " + claims);
   }

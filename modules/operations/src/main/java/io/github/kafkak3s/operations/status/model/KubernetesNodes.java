@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.status.model;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.NodeRequirements;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.util.Collections;
@@ -33,6 +34,27 @@ public record KubernetesNodes(LiveObjects objects) {
   /** Returns whether a Kubernetes node was removed from the cluster. */
   public boolean isRemoved(String name) {
     return isKnown() && objects.find("Node", name).isEmpty();
+  }
+
+  /**
+   * Returns the label by which volumes select each Kubernetes node. It can differ from the name.
+   */
+  public List<String> hostnames() {
+    return objects.ofKind("Node").stream().map(KubernetesNodes::hostnameOf).toList();
+  }
+
+  /** Returns the hostname label of a Kubernetes node, or empty if there is no such node. */
+  public Optional<String> hostnameOf(String name) {
+    return objects.find("Node", name).map(KubernetesNodes::hostnameOf);
+  }
+
+  private static String hostnameOf(K8sObject node) {
+    return node.labels().getOrDefault(NodeRequirements.HOSTNAME_LABEL, node.name());
+  }
+
+  private Optional<String> findByHostname(String hostname) {
+    return namesOfMatchingNodes(node -> hostnameOf(node).equals(hostname)).stream()
+        .findFirst();
   }
 
   /** Returns whether a Kubernetes node is not ready. */
@@ -94,7 +116,7 @@ public record KubernetesNodes(LiveObjects objects) {
   Optional<String> nodeOfPvc(K8sObject claim) {
     Optional<PersistentVolume> volume = volumeOfPvc(claim);
     return volume.isPresent()
-        ? volume.get().pinnedNodeName()
+        ? volume.get().pinnedNodeName().map(host -> findByHostname(host).orElse(host))
         : Optional.ofNullable(claim.annotations().get(SELECTED_NODE_ANNOTATION));
   }
 

@@ -7,6 +7,9 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 
 /** The messages about Kubernetes nodes. */
 final class NodeMessages {
+  private static final String CORRECTION_SECTION =
+      "docs/declared-volumes.md, \"Correct a node name\"";
+
   private NodeMessages() {}
 
   static Problem silentK3s(String node) {
@@ -26,6 +29,37 @@ final class NodeMessages {
                 + " K3s from it first, because that deletes its local-path volumes",
             "if the node is gone for good, follow docs/replace-a-disk.md")
         .withTraits(Trait.REPLACES_DISK);
+  }
+
+  static Problem otherHostname(StatusContext context, String node, String label) {
+    return Problem.error(nodesField(context) + " has the node name " + node
+            + ", but volumes select a node by its label kubernetes.io/hostname, which is " + label)
+        .withHelp("write " + label + " instead, and recreate the PVC as in " + CORRECTION_SECTION)
+        .withQuotedValues(node, label);
+  }
+
+  static Problem unknownHostname(StatusContext context, String declared, String hostnames) {
+    return Problem.error(nodesField(context) + " has " + declared + ", but no Kubernetes node has"
+            + " that value in its label kubernetes.io/hostname. The nodes have " + hostnames)
+        .withHelp(
+            "if the name is wrong, follow " + CORRECTION_SECTION,
+            "if the name is right, add the node to the Kubernetes cluster. If it has Kafka's files,"
+                + " do not uninstall K3s from it first",
+            "only if the pod has run there, and the machine is gone for good, follow"
+                + " docs/replace-a-disk.md")
+        .withQuotedValues(declared, hostnames)
+        .withTraits(Trait.REPLACES_DISK);
+  }
+
+  static Problem boundToEarlierNode(String bound, String declared) {
+    return Problem.error("The pod's volume is declared on " + declared
+            + ", but its PVC is still bound to a volume on " + bound + ", which matches no node")
+        .withHelp("recreate the PVC as in docs/kubernetes-nodes.md, \"Move a volume\"")
+        .withQuotedValues(bound, declared);
+  }
+
+  private static String nodesField(StatusContext context) {
+    return context.committed().isGenerated() ? "storage.nodes" : "The volume's nodeAffinity";
   }
 
   static Problem renamedNode(String oldName, String newName) {

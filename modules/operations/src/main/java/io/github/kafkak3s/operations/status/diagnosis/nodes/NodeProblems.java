@@ -1,9 +1,12 @@
 package io.github.kafkak3s.operations.status.diagnosis.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.ReservedVolume;
+import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.NodePressureErrors;
 import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.KubernetesNodes;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -40,11 +43,47 @@ public record NodeProblems(StatusContext context, KafkaState kafka) {
       problems.add(diagnoseUnreadyNodes(List.copyOf(down.keySet())).withPods(pods));
     }
     unreadyPodsByNode(
-            pod -> context.nodeOf(pod).filter(context.nodes()::isRemoved).isPresent())
+            pod -> context.nodeOf(pod).filter(context.nodes()::isRemoved).isPresent()
+                && diagnoseDeclaredNode(pod).isEmpty())
         .forEach((node, pods) -> problems.add(NodeMessages.removedNode(node).withPods(pods)));
+    for (PodState pod : context.kafkaPods()) {
+      diagnoseDeclaredNode(pod)
+          .ifPresent(
+              each -> problems.add(each.withPods(List.of(pod.name()), "cannot be scheduled")));
+    }
     problems.addAll(diagnoseUnreachableNodes());
     problems.addAll(diagnoseEvictions());
     return problems;
+  }
+
+  /** Reports an unscheduled pod with declared volumes whose volume selects no Kubernetes node. */
+  private Optional<Problem> diagnoseDeclaredNode(PodState pod) {
+    KubernetesNodes nodes = context.nodes();
+    List<ReservedVolume> declared = context.committed().declaredVolumesOf(pod.name());
+    if (declared.isEmpty() || !nodes.isKnown() || !pod.nodeName().isEmpty()) {
+      return Optional.empty();
+    }
+    return context
+        .pvcsOf(pod)
+        .flatMap(
+            claim -> nodes.volumeOfPvc(claim).flatMap(PersistentVolume::pinnedNodeName).stream())
+        .filter(hostname -> !nodes.hostnames().contains(hostname))
+        .findFirst()
+        .map(hostname ->
+            diagnoseUnknownHostname(hostname, declared.get(0).directory().node()));
+  }
+
+  private Problem diagnoseUnknownHostname(String bound, String declared) {
+    List<String> hostnames = context.nodes().hostnames();
+    if (hostnames.contains(declared)) {
+      return NodeMessages.boundToEarlierNode(bound, declared);
+    }
+    return context
+        .nodes()
+        .hostnameOf(declared)
+        .map(label -> NodeMessages.otherHostname(context, declared, label))
+        .orElseGet(
+            () -> NodeMessages.unknownHostname(context, declared, NameLists.joinNames(hostnames)));
   }
 
   /** Returns the matching unready pods, grouped by Kubernetes node. */

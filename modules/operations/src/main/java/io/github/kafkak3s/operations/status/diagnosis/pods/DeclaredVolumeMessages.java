@@ -10,6 +10,11 @@ final class DeclaredVolumeMessages {
   private static final String REBUILD_SECTION =
       "docs/rebuild-k3s.md, \"If an empty cluster has already formed\"";
 
+  /** The test fails once the volume is bound, when removing the uid would make the PVC Lost. */
+  private static final String RELEASE_PATCH =
+      "[{\"op\":\"test\",\"path\":\"/status/phase\",\"value\":\"Released\"},"
+          + "{\"op\":\"remove\",\"path\":\"/spec/claimRef/uid\"}]";
+
   private DeclaredVolumeMessages() {}
 
   static Problem missingDirectory(String node, String path) {
@@ -33,7 +38,7 @@ final class DeclaredVolumeMessages {
   static Problem releasedVolume(String volume, String directory) {
     return Problem.error("The volume " + volume + " is still reserved for a deleted PVC")
         .withHelp("to start the pod on the files in " + directory + ", run kubectl patch pv "
-            + volume + " -p '{\"spec\":{\"claimRef\":{\"uid\":null}}}'")
+            + volume + " --type=json -p '" + RELEASE_PATCH + "'")
         .withQuotedValues(volume, directory);
   }
 

@@ -127,15 +127,25 @@ public record DeclaredVolumeProblems(StatusContext context) {
     return context.committed().declaredVolumes().stream()
         .filter(declared -> declared.pvcName().equals(claim.name()))
         .findFirst()
-        .map(declared -> diagnoseUnboundVolume(declared, claim));
+        .map(declared -> diagnoseMissingVolume(declared.name())
+            .orElseGet(() -> diagnoseUnboundVolume(declared, claim)));
+  }
+
+  /** Returns the problem if a PersistentVolume is declared, and is known not to exist. */
+  Optional<Problem> diagnoseMissingVolume(String name) {
+    boolean isDeclared = context.committed().declaredVolumes().stream()
+        .anyMatch(each -> each.name().equals(name));
+    if (!isDeclared
+        || !context.nodes().isKnown()
+        || context.nodes().findVolume(name).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(DeclaredVolumeMessages.missingVolume(context)
+        .withExplainedDifference("PersistentVolume", name, ""));
   }
 
   private Problem diagnoseUnboundVolume(ReservedVolume declared, K8sObject claim) {
     Optional<PersistentVolume> live = context.nodes().findVolume(declared.name());
-    if (live.isEmpty() && context.nodes().isKnown()) {
-      return DeclaredVolumeMessages.missingVolume(context)
-          .withExplainedDifference("PersistentVolume", declared.name(), "");
-    }
     if (live.filter(volume -> volume.isInPhase("Released")).isPresent()) {
       return DeclaredVolumeMessages.releasedVolume(
           declared.name(), declared.directory().describe());

@@ -80,7 +80,10 @@ public record PodProblems(StatusContext context) {
   public Optional<Problem> diagnoseVolumesInUse(PodState pod) {
     return new VolumeProblems(context)
         .diagnoseVolumes(pod)
-        .map(each -> withAffectedPod(pod, each, "will lose the disk at the next restart"));
+        .map(each -> withAffectedPod(
+            pod,
+            each,
+            each.effect().isEmpty() ? "will lose the disk at the next restart" : each.effect()));
   }
 
   /**

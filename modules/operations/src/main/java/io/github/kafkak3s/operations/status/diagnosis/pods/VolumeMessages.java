@@ -9,14 +9,30 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 final class VolumeMessages {
   private VolumeMessages() {}
 
-  static Problem lostPvc() {
-    return Problem.error(
-            "The PVC is in the phase Lost, because its PersistentVolume no longer exists")
+  static Problem unboundPvc(StatusContext context, String pvc) {
+    return Problem.error("PVC " + pvc + " is in the phase Lost, because its PersistentVolume was"
+            + " replaced or edited. That leaves the files intact")
         .withHelp(
-            "check whether the files are still on the disk. If they are, recreate the"
-                + " PersistentVolume under its old name",
+            "bind the PVC again: " + bindCommand(context, pvc),
+            "do not use kubectl replace, or Argo CD's Replace=true, for PersistentVolumes")
+        .withQuotedValues(pvc);
+  }
+
+  /** Kubernetes binds a PVC without this annotation to its {@code volumeName}, and restores it. */
+  private static String bindCommand(StatusContext context, String pvc) {
+    return context.kubectlCommand("annotate pvc " + pvc + " pv.kubernetes.io/bind-completed-");
+  }
+
+  static Problem lostPvc(StatusContext context, String pvc) {
+    return Problem.error("PVC " + pvc
+            + " is in the phase Lost, because its PersistentVolume was deleted or replaced")
+        .withHelp(
+            "if the PersistentVolume is missing, but its files are still on the disk, recreate it"
+                + " under its old name",
+            "then bind the PVC again: " + bindCommand(context, pvc),
             "if the files are gone, follow docs/replace-a-disk.md")
         .withRule("KK9011")
+        .withQuotedValues(pvc)
         .withTraits(Trait.REPLACES_DISK);
   }
 

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.pods;
 
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
 import io.github.kafkak3s.operations.status.model.Event;
 import io.github.kafkak3s.operations.status.model.PodState;
@@ -28,7 +29,7 @@ record VolumeProblems(StatusContext context) {
   private Optional<Problem> diagnosePvc(PodState pod, K8sObject claim) {
     String phase = claim.node().textAt("status", "phase");
     if (phase.equals("Lost")) {
-      return Optional.of(VolumeMessages.lostPvc());
+      return Optional.of(diagnoseLostPvc(claim).withEffect("cannot start again after stopping"));
     }
     DeclaredVolumeProblems declared = new DeclaredVolumeProblems(context);
     if (PodState.isBeingDeleted(claim) && !declared.keepsDirectoryOf(claim)) {
@@ -38,6 +39,23 @@ record VolumeProblems(StatusContext context) {
       return Optional.empty();
     }
     return declared.diagnosePendingPvc(claim).or(() -> diagnosePendingPvc(claim));
+  }
+
+  private Problem diagnoseLostPvc(K8sObject claim) {
+    Optional<PersistentVolume> found = context.nodes().volumeOfPvc(claim);
+    if (found.isEmpty()) {
+      return new DeclaredVolumeProblems(context)
+          .diagnoseMissingVolume(claim.node().textAt("spec", "volumeName"))
+          .orElseGet(() -> VolumeMessages.lostPvc(context, claim.name()));
+    }
+    PersistentVolume volume = found.get();
+    String name = volume.object().name();
+    if (!volume.isReservedFor(claim.namespace(), claim.name())) {
+      return VolumeMessages.classOfReservedVolume(claim.name(), name);
+    }
+    return volume.isInPhase("Released")
+        ? DeclaredVolumeMessages.releasedVolume(name, "that volume")
+        : VolumeMessages.unboundPvc(context, claim.name());
   }
 
   Problem diagnoseDeletedPvc(PodState pod) {
@@ -82,11 +100,12 @@ record VolumeProblems(StatusContext context) {
     }
     return "delete the objects that still have the old class. This is safe, because these"
         + " PVCs were never bound and hold no records\nrun "
+        + new PodDeletion(context).samePvcCondition(claims.get(0))
         + (workloads.isEmpty()
             ? ""
             : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan")
-                + "; ")
-        + new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + "; "
+                + " && ")
+        + new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + " && "
         + new PodDeletion(context).deletePvcsCommand(claims);
   }
 
