@@ -77,16 +77,6 @@ class RebuildE2E {
     });
   }
 
-  @Test
-  @Order(30)
-  void keepsRecordsOfMovedAndReleasedVolumes() throws Throwable {
-    backups.runScenario(() -> {
-      deployClusterWithPath();
-      moveVolume();
-      bindReleasedVolume();
-    });
-  }
-
   /** Deploys the Kafka pods of 4d4fc80c6 with backups, and returns the commit. */
   private String deployReleasedCluster() throws IOException {
     project().copyReleasedCase("lost-server");
@@ -288,47 +278,6 @@ class RebuildE2E {
     backups.awaitProvisioner();
     site.assertHealthyWith("a new Kubernetes on empty disks", backedUp);
     assertFalse(site.status().contains("are newer than any backup"));
-  }
-
-  /** Follows "Move a volume" in docs/kubernetes-nodes.md, to another directory of the node. */
-  private void moveVolume() throws IOException {
-    Runbook page = Runbook.of("docs/kubernetes-nodes.md");
-    String directory = RebuildSite.DISK + "/moved";
-    String identity = directoryIdOfLastPod();
-    project()
-        .replaceInKafkaYaml(
-            "size: 1Gi", "size: 1Gi, directories: {data-kafka-2: " + directory + "}");
-    testCluster.deploy("-Dkafka-k3s.accept=KK9528");
-    site.runManualSteps("mkdir");
-    testCluster.awaitStatus("Pods do not use their declared directories");
-    site.runFromManual(
-        page.findBlock("worker-3\nkubectl -n kafka delete pod", "worker-3", "node-3"));
-    site.onNode(
-        3, "cp -a %s/%s/data-kafka-2/. %s".formatted(RebuildSite.DISK, NAMESPACE, directory));
-    site.runFromManual(page.findBlock("delete=yes"));
-    site.sh("kubectl uncordon node-3");
-    assertNothingLost("a moved volume");
-    assertTrue(site.sh("kubectl get pv").contains("Released"), "Flux has pruned the old volume");
-    assertEquals(identity, directoryIdOfLastPod());
-  }
-
-  private void bindReleasedVolume() {
-    String identity = directoryIdOfLastPod();
-    testCluster.loseDisks("kafka-2");
-    Pattern advice = Pattern.compile("kubectl patch pv .*");
-    Wait.until("status advises binding the volume", () -> {
-      Matcher command = advice.matcher(site.status());
-      return command.find() && !site.sh(command.group()).isEmpty();
-    });
-    assertNothingLost("a deleted PVC");
-    assertEquals(identity, directoryIdOfLastPod());
-  }
-
-  /** Returns a value that differs each time the pod's disk is formatted. */
-  private static String directoryIdOfLastPod() {
-    return testCluster
-        .namespace()
-        .exec("kafka-2", "kafka", "grep directory.id /var/lib/kafka/data/kraft/meta.properties");
   }
 
   private void assertNothingLost(String scenario) {

@@ -54,7 +54,7 @@ final class RebuildSite {
 
   /** Starts the S3 server and a Git repository, and removes what an earlier test has left. */
   void setUp() {
-    assumeTrue(sh("kubectl config current-context").strip().equals("lab"), "needs tools/lab");
+    assumeLab();
     sh(LAB + "/control-plane servers 1");
     sh("rm -rf .git deploy secrets target s3-data");
     removeDirectories();
@@ -62,12 +62,31 @@ final class RebuildSite {
     testCluster.deployWithGitOps();
   }
 
+  void assumeLab() {
+    assumeTrue(sh("kubectl config current-context").strip().equals("lab"), "needs tools/lab");
+  }
+
+  /** Kills an agent and erases its disks, runs an action, and boots a new machine of that name. */
+  void replaceAgent(int node, Runnable whileLost) {
+    sh("%1$s/node %2$s stop && %1$s/node %2$s wipe".formatted(LAB, node));
+    try {
+      whileLost.run();
+    } finally {
+      sh("%1$s/node %2$s start && %1$s/image load".formatted(LAB, node));
+    }
+  }
+
   /** Deletes the namespaces, and the volumes and directories that outlive them. */
   void tearDown() {
     sh("kubectl -n flux-system delete kustomization --ignore-not-found " + name() + "-secrets");
     testCluster.flux().ifPresent(FluxKustomization::delete);
-    namespace().delete();
     sh("kubectl delete namespace --ignore-not-found " + name() + "-s3");
+    deleteKafka();
+  }
+
+  /** Deletes Kafka's namespace, volumes and directories. */
+  void deleteKafka() {
+    namespace().delete();
     Wait.until("the namespace is gone", () -> !namespace().exists());
     sh("kubectl get pv -o 'jsonpath={.items[?(@.spec.claimRef.namespace==\"" + name()
         + "\")].metadata.name}' | xargs -r kubectl delete pv --ignore-not-found");
@@ -245,9 +264,9 @@ final class RebuildSite {
     return Lab.withOneServer(testCluster).runOnNode(node, script);
   }
 
-  /** Runs commands of the manual in the test's namespace. */
-  void runFromManual(String commands) {
-    sh("set -e\n" + commands.replace("-n kafka ", "-n " + name() + " "));
+  /** Runs commands of the manual in the test's namespace, and returns their output. */
+  String runFromManual(String commands) {
+    return sh("set -e\n" + commands.replace("-n kafka ", "-n " + name() + " "));
   }
 
   String sh(String line) {
