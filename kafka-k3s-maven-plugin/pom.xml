@@ -152,30 +152,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Shade always compresses the jar, which adds about 10% to the class loading of every goal. -->
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
-        <executions>
-          <execution>
-            <id>decompress</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <property name="plugin.jar" value="${project.build.directory}/${project.build.finalName}.jar"/>
-                <move file="${plugin.jar}" tofile="${plugin.jar}.compressed"/>
-                <!-- A fixed local time gives the same bytes in every time zone. -->
-                <zip destfile="${plugin.jar}" compress="false" encoding="UTF-8" modificationtime="01/01/2026 10:00 AM">
-                  <zipfileset src="${plugin.jar}.compressed"/>
-                </zip>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- Removes the parent from the POM that Shade writes, so that the plugin can be published on its own. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -193,6 +169,34 @@
                 <profiles>remove</profiles>
               </pomElements>
               <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Shade always compresses the jar, which adds about 10% to the class loading of every goal. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>decompress</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="plugin.jar" value="${project.build.directory}/${project.build.finalName}.jar"/>
+                <property name="descriptors" value="META-INF/maven/${project.groupId}/${project.artifactId}"/>
+                <move file="${plugin.jar}" tofile="${plugin.jar}.compressed"/>
+                <!-- A fixed local time gives the same bytes in every time zone. -->
+                <zip destfile="${plugin.jar}" compress="false" encoding="UTF-8" modificationtime="01/01/2026 10:00 AM">
+                  <!-- install-file and deploy-file read the POM in the jar, so it must have only the published POM. -->
+                  <zipfileset src="${plugin.jar}.compressed" excludes="META-INF/maven/${project.groupId}/**"/>
+                  <zipfileset src="${plugin.jar}.compressed" includes="${descriptors}/*" excludes="**/pom.xml"/>
+                  <zipfileset file="${project.build.directory}/.flattened-pom.xml" fullpath="${descriptors}/pom.xml"/>
+                </zip>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -270,7 +274,7 @@
     <profile>
       <id>slow</id>
       <properties>
-        <builds.included>*/pom.xml,init</builds.included>
+        <builds.included>*/pom.xml,distribution,init</builds.included>
         <!-- The weekly workflow runs the Quarkus build. -->
         <builds.excluded>${builds.quick},quarkus/pom.xml</builds.excluded>
       </properties>
