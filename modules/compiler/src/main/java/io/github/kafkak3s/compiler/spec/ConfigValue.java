@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.OptionScope;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -174,13 +175,9 @@ public record ConfigValue(String name, String text, SourceLocation location, Fin
         && !RETENTION_PROPERTY.matcher(name).matches()) {
       return false;
     }
+    OptionCatalogue newest = new OptionCatalogues().of(KafkaReleases.newest());
     return Stream.of(OptionScope.values())
-        .flatMap(scope -> Newest.CATALOGUE.findProperty(scope, name).stream())
+        .flatMap(scope -> newest.findProperty(scope, name).stream())
         .anyMatch(option -> option.isNumber() && option.findProblem(text).isPresent());
-  }
-
-  /** Loads the catalogue on first use, because many files have only plain numbers. */
-  private static final class Newest {
-    private static final OptionCatalogue CATALOGUE = OptionCatalogue.of(KafkaReleases.newest());
   }
 }

@@ -3,11 +3,12 @@ package io.github.kafkak3s.core.kafka;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A thread-safe cache of each release's property catalogue for one run. */
+/** Provides the property catalogue of each release. This class is thread-safe. */
 public final class OptionCatalogues {
-  private final Map<String, OptionCatalogue> known = new ConcurrentHashMap<>();
+  /** All steps of a goal share the catalogues, which are immutable resources of the plugin. */
+  private static final Map<KafkaRelease, OptionCatalogue> LOADED = new ConcurrentHashMap<>();
 
   public OptionCatalogue of(KafkaRelease release) {
-    return known.computeIfAbsent(release.version(), version -> OptionCatalogue.of(release));
+    return LOADED.computeIfAbsent(release, OptionCatalogue::of);
   }
 }

@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.kafka.OptionScope.GROUP;
 import static io.github.kafkak3s.core.kafka.OptionScope.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.kafka.KafkaOption.Type;
@@ -300,5 +301,14 @@ class OptionCatalogueTest {
   })
   void detectsConfigProviderReferences(String value, boolean hasReference) {
     assertEquals(hasReference, ProviderReference.containsReference(value));
+  }
+
+  @Test
+  void loadsEachReleaseOnce() {
+    for (KafkaRelease release : KafkaReleases.all()) {
+      OptionCatalogue first = new OptionCatalogues().of(release);
+      assertEquals(release, first.release());
+      assertSame(first, new OptionCatalogues().of(release));
+    }
   }
 }
