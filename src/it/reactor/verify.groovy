@@ -8,7 +8,7 @@ assert log.contains('No kafka.yaml in lib: nothing to check')
   assert new File(basedir, "${module}/${directory}/${module}/kustomization.yaml").isFile()
 }
 assert log.contains('Generated deploy from root.yaml: ')
-assert new File(basedir, 'deploy').list().sort() == ['images.txt', 'root']
+assert new File(basedir, 'deploy').list().sort() == ['.gitattributes', 'images.txt', 'root']
 assert !new File(basedir, 'lib/deploy').exists()
 assert log.contains('mvn -f orders kafka-k3s:generate "-Dkafka-k3s.outputDirectory=elsewhere"')
 assert !log.contains('not marked as thread-safe') && !log.contains('@threadSafe')

@@ -91,7 +91,7 @@ class DeployedCommitTest extends ScriptedGitCases {
     shell(".", "git mv app infra");
     checkAgainst("main", "new/kafka.yaml", "new/deploy")
         .passed()
-        .prints("+ cluster  new")
+        .printsMatch("\\+ cluster +new")
         .omits("Deletes records");
     shell(".", "rm -r infra");
     checkAgainst("main", "new/kafka.yaml", "new/deploy").prints("Deletes records");
@@ -233,13 +233,13 @@ class DeployedCommitTest extends ScriptedGitCases {
   void plansNewClusterIfBaseIsOnlyInRepositoryOfManifests() throws Exception {
     String base = shell("fleet", "init; commit; git branch deployed; git rev-parse HEAD");
     regenerate(FILE, "fleet/kafka", KAFKA_YAML);
-    checkAgainst("deployed", FILE, "fleet/kafka").passed().prints("+ cluster  new");
+    checkAgainst("deployed", FILE, "fleet/kafka").passed().printsMatch("\\+ cluster +new");
 
     shell("app", "init; commit; git update-ref refs/remotes/origin/main HEAD");
-    checkAgainst("deployed", FILE, "fleet/kafka").passed().prints("+ cluster  new");
+    checkAgainst("deployed", FILE, "fleet/kafka").passed().printsMatch("\\+ cluster +new");
     checkInCi(FILE, "fleet/kafka", "CI_MERGE_REQUEST_DIFF_BASE_SHA", base)
         .passed()
-        .prints("+ cluster  new");
+        .printsMatch("\\+ cluster +new");
   }
 
   @Test
@@ -249,7 +249,7 @@ class DeployedCommitTest extends ScriptedGitCases {
     checkPushAfter("0".repeat(40))
         .passed()
         .prints("compared with an empty branch")
-        .prints("+ cluster  new");
+        .printsMatch("\\+ cluster +new");
   }
 
   @Test

@@ -90,7 +90,7 @@ class GenerateBuildsTest extends EmbeddedBuildCases {
     mvn("kafka-k3s:generate verify").passed();
 
     assertEquals(
-        Set.of("dev", "images.txt", "prod"),
+        Set.of(".gitattributes", "dev", "images.txt", "prod"),
         Set.of(directory.resolve("deploy").toFile().list()));
     assertContains("namespace: orders-prod", read("deploy/prod/orders-statefulset.yaml"));
     assertContains("replicas: 1", read("deploy/dev/orders-statefulset.yaml"));

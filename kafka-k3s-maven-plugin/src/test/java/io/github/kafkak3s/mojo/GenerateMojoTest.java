@@ -110,7 +110,7 @@ class GenerateMojoTest {
         10Gi}}
         environments:
           prod: {spec: {validatingAdmissionPolicy: true}}
-          dev: {metadata: {namespace: dev}, spec: {validatingAdmissionPolicy: false}}
+          dev: {metadata: {namespace: test}, spec: {validatingAdmissionPolicy: false}}
           test: {metadata: {namespace: test}}
         #""");
     verify(log).info(contains("has no admission policy"));

@@ -8,8 +8,14 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.RandomYamlFormatter;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.MojoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +28,12 @@ import org.junit.jupiter.api.Test;
 class RepositoryToolsTest extends ScriptedGitCases {
   private static final String FILE = "kafka.yaml";
   private static final String OUTPUT = "deploy";
+
+  private static final String WITH_ALL_PROGRAMS = KAFKA_YAML + """
+        restarter: true
+        topics: [loans]
+        backup: {repository: "s3:https://s3.example.com/kafka", secret: backup-storage}
+      """;
 
   @BeforeEach
   void deploy() throws Exception {
@@ -95,14 +107,8 @@ class RepositoryToolsTest extends ScriptedGitCases {
   }
 
   @Test
-  void documentedAttributesHideOnlyProgramsFromDiff() throws Exception {
-    String page = Files.readString(CaseFiles.repositoryRoot().resolve("docs/repository-tools.md"));
-    write(".gitattributes", page.replaceFirst("(?s).*```gitattributes\n(.*?)```.*", "$1"));
-    regenerate(FILE, OUTPUT, KAFKA_YAML + """
-          restarter: true
-          topics: [loans]
-          backup: {repository: "s3:https://s3.example.com/kafka", secret: backup-storage}
-        """);
+  void attributesOfNewProjectHideOnlyProgramsFromDiff() throws Exception {
+    regenerate(FILE, OUTPUT, WITH_ALL_PROGRAMS.replace("    kafka:", "    program:"));
 
     // Git prints dashes instead of line counts for a file that it does not diff.
     String hidden = shell(
@@ -111,5 +117,58 @@ class RepositoryToolsTest extends ScriptedGitCases {
 
     assertTrue(hidden.contains("node.jar") && hidden.contains("backup"), hidden);
     assertEquals(shell(".", "git grep -l ^binaryData:"), hidden);
+  }
+
+  @Test
+  void manualHasTheAttributesForExistingProjects() throws Exception {
+    assertEquals(
+        List.of(Files.readString(directory.resolve("deploy/.gitattributes"))),
+        codeBlocks("repository-tools", "gitattributes"));
+  }
+
+  @Test
+  void neitherRestoresNorReplacesAttributes() throws Exception {
+    Path attributes = directory.resolve("deploy/.gitattributes");
+    Files.delete(attributes);
+    write(FILE, WITH_ALL_PROGRAMS);
+    runGoal(generate, FILE, OUTPUT).passed();
+    checkAgainst("main", FILE, OUTPUT).passed();
+    assertFalse(Files.exists(attributes));
+
+    shell(".", "rm -r deploy/*; echo '* text' > deploy/.gitattributes");
+    runGoal(generate, FILE, OUTPUT).passed();
+    assertEquals("* text\n", Files.readString(attributes));
+  }
+
+  @Test
+  @Requires(Requirement.KUBECTL)
+  void documentedCommandsPrintTheDigestOfEveryJar() throws Exception {
+    regenerate(FILE, OUTPUT, WITH_ALL_PROGRAMS);
+    List<String> steps = codeBlocks("what-runs-in-your-cluster", "sh");
+    List<String> digests = Stream.of(BundledProgram.values())
+        .flatMap(program -> program.jars().stream())
+        .map(BundledProgram.Jar::sha256)
+        .toList();
+    // Without a cluster, kubectl prints the object in the file. The jars are already built.
+    String localKubectl = "kubectl() { shift; command kubectl label --local \"$@\" a=b; }\n";
+    String noBuild = "mvn() { :; }\n";
+
+    String committed = shell(".", steps.get(0));
+    String both = shell(".", localKubectl + steps.get(0) + steps.get(1));
+    String built =
+        shell(CaseFiles.repositoryRoot().toAbsolutePath().toString(), noBuild + steps.get(2));
+
+    assertEquals(digests.size(), committed.lines().count());
+    assertEquals(committed + "\n" + committed, both);
+    digests.forEach(
+        digest -> assertTrue(committed.contains(digest) && built.contains(digest), digest));
+  }
+
+  private static List<String> codeBlocks(String page, String language) throws IOException {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(Files.readString(CaseFiles.repositoryRoot().resolve("docs/" + page + ".md")))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
   }
 }

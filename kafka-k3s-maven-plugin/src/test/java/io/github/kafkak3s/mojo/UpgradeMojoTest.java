@@ -146,6 +146,16 @@ class UpgradeMojoTest extends GitProjectCases {
     assertEquals(released, manifests());
   }
 
+  @Test
+  void newJarHeadersAndGitAttributesLeaveReleasedBundleUnchanged() throws Exception {
+    Map<String, String> released = copyReleasedCase("declared-volumes");
+
+    String output = run(check) + run(generate);
+
+    assertFalse(output.contains("Plan for"), output);
+    assertEquals(released, manifests());
+  }
+
   private Map<String, String> copyReleasedCase(String name) throws Exception {
     CaseFiles.replaceContents(
         directory, CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)));

@@ -71,8 +71,24 @@ final class ReleasedProjects {
       assertEquals(expected, found.toString());
       RECONSTRUCTED.put(released, texts);
       CaseFiles.replaceContents(directory.resolve("deploy"), texts);
+    } else if (released.level() == Level.DNS_OUTAGES) {
+      updateJarHeaders(directory);
     }
     return CaseFiles.readFiles(directory.resolve("deploy"));
+  }
+
+  /**
+   * Replaces the comments above the jars, which were corrected after the release. The goals ignore
+   * comments, and {@code UpgradeMojoTest} shows that they leave the released files unchanged.
+   */
+  private static void updateJarHeaders(Path directory) throws IOException {
+    Map<String, String> compiled = compileToFiles(directory);
+    Map<String, String> files = CaseFiles.readFiles(directory.resolve("deploy"));
+    String start = "\napiVersion:";
+    files.replaceAll((name, text) -> text.contains("\nbinaryData:")
+        ? compiled.get(name).split(start, 2)[0] + text.substring(text.indexOf(start))
+        : text);
+    CaseFiles.replaceContents(directory.resolve("deploy"), files);
   }
 
   /** Returns stubs that identify the listed admission policies as the second version. */

@@ -44,6 +44,13 @@ public final class DowngradeChain implements LegacyOutputHooks {
   }
 
   @Override
+  public Optional<String> jarDescription(String fileName) {
+    return cluster.has(Feature.ABILITIES_IN_JAR_HEADERS)
+        ? Optional.empty()
+        : Optional.of(ShortJarHeaders.describe(fileName));
+  }
+
+  @Override
   public boolean includes(HasMetadata object) {
     return cluster.has(Feature.PROGRAM_CONFIG_MAPS)
         || !BeforeProgramConfigMaps.isNodeJarConfigMap(cluster, object);

@@ -83,6 +83,7 @@ public record Change(
     NODE("Kafka node"),
     STATEFUL_SET("StatefulSet"),
     VOLUME("volume"),
+    PROGRAM("program"),
     PROVISIONER("provisioner"),
     RESTARTER("restarter"),
     BACKUPS("backups"),

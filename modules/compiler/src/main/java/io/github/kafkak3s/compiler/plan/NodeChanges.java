@@ -71,7 +71,7 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
     return Optional.of(Change.named(section, action, Subject.NODE, pod, List.of(detail)));
   }
 
-  private static String rolesOf(KafkaNode node) {
+  static String rolesOf(KafkaNode node) {
     return node.roles().stream()
         .map(Role::configValue)
         .sorted()

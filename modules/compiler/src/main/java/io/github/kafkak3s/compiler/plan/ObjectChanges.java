@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.core.kubernetes.ClusterScopedKinds;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
@@ -81,9 +82,25 @@ record ObjectChanges(
     } else if (permissions.isEmpty()
         && !isJarOfReplacedProgram(action, object)
         && !isDeclaredVolume(object)) {
-      changes.add(change(Section.OBJECTS, action, object, List.of()));
+      changes.add(
+          action == Action.ADD
+              ? addition(object)
+              : change(Section.OBJECTS, action, object, List.of()));
     }
     return changes;
+  }
+
+  private Change addition(K8sObject object) {
+    if (NodeChanges.runsKafka(object, after)) {
+      return NewPool.describe(object, after);
+    }
+    List<Detail> details = new ArrayList<>();
+    if (ClusterScopedKinds.contains(object.group(), object.kind())) {
+      details.add(Detail.of("scope", "cluster-scoped"));
+    } else if (object.namespace().isEmpty()) {
+      details.add(Detail.of("scope", "has no namespace"));
+    }
+    return change(Section.OBJECTS, Action.ADD, object, details);
   }
 
   /** {@link VolumeChanges} lists the declared volumes, which are never pruned. */

@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.bundle.Equivalence;
 import io.github.kafkak3s.manifests.bundle.ManifestFile;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,12 @@ public final class Planner implements ComparisonListener {
   public void clusterAdded(String directory, IndexedBundle empty, IndexedBundle after) {
     List<Change> changes = new ArrayList<>();
     changes.add(clusterChange(Section.CLUSTER, Action.ADD, Detail.of("state", "new")));
+    // The console shortens long sections, so objects with details, such as their scope, go first.
+    new ObjectChanges(empty, after, Set.of())
+        .list().stream()
+            .sorted(Comparator.comparing(change -> change.details().isEmpty()))
+            .forEach(changes::add);
+    changes.addAll(new ProgramChanges(empty, after).list());
     changes.addAll(compareContents(empty, after));
     add(directory, changes);
   }

@@ -59,7 +59,22 @@ public final class ProgramChanges {
             replacement.from().isBefore(replacement.to())
                 ? List.of(upgrade(replacement))
                 : revert(replacement)));
+    for (BundledProgram program : BundledProgram.values()) {
+      if (ProgramReplacement.firstJarOf(program, before).isEmpty()) {
+        ProgramReplacement.firstJarOf(program, after)
+            .ifPresent(jar -> changes.add(install(program, jar)));
+      }
+    }
     return changes;
+  }
+
+  private static Change install(BundledProgram program, String base64) {
+    List<Detail> details = new ArrayList<>(List.of(Detail.of("access", program.access())));
+    // An older or patched jar has other abilities.
+    if (program.jar().base64().equals(base64)) {
+      program.abilities().forEach(ability -> details.add(Detail.of("ability", "can " + ability)));
+    }
+    return Change.named(Section.CLUSTER, Action.ADD, Subject.PROGRAM, program.fileName(), details);
   }
 
   /** Returns the programs that change from one known version to another. */

@@ -10,15 +10,12 @@ import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Renders the ConfigMaps of a {@link BundledProgram}, each with one jar and its digest. */
 public final class JarConfigMapRenderer {
   public static final String JAR_SHA256_ANNOTATION = "kafka-k3s/jar-sha256";
-
-  private static final String PLACEMENT_DESCRIPTION =
-      "placement.jar has the provisioner's classes that backup.jar uses, mainly to place restored replicas.\n"
-          + "It is a separate jar because both would not fit into one ConfigMap.";
 
   private static final String MANUAL_REFERENCE =
       "\nSource, permissions and how to verify the SHA-256:"
@@ -115,18 +112,33 @@ public final class JarConfigMapRenderer {
    * Returns the header comment for the manifest file of a program's ConfigMap, or an empty string
    * for any other object.
    */
-  static String fileHeaderComment(Map<String, Object> object) {
-    if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) == null) {
-      return "";
-    }
-    if (YamlTrees.valueAt(object, "binaryData", ReleasedProgram.PLACEMENT_JAR) != null) {
-      return PLACEMENT_DESCRIPTION + MANUAL_REFERENCE;
-    }
-    for (BundledProgram program : BundledProgram.values()) {
-      if (YamlTrees.valueAt(object, "binaryData", program.fileName()) != null) {
-        return program.description() + MANUAL_REFERENCE;
+  static String fileHeaderComment(Map<String, Object> object, LegacyOutputHooks compatibility) {
+    if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) != null
+        && object.get("binaryData") instanceof Map<?, ?> data) {
+      for (Object key : data.keySet()) {
+        String jar = key.toString();
+        Optional<String> text = compatibility.jarDescription(jar).or(() -> describe(jar));
+        if (text.isPresent()) {
+          return text.get() + MANUAL_REFERENCE;
+        }
       }
     }
-    return "This jar is part of a program that does not fit into one ConfigMap." + MANUAL_REFERENCE;
+    return "";
+  }
+
+  private static Optional<String> describe(String jar) {
+    for (BundledProgram program : BundledProgram.values()) {
+      if (jar.startsWith(program.packageName())) {
+        String text = "%s %s. It can:\n- %s"
+            .formatted(
+                program.fileName(), program.access(), String.join("\n- ", program.abilities()));
+        return Optional.of(
+            jar.equals(program.fileName())
+                ? text
+                : "This jar is part of %s, which does not fit into one ConfigMap.\n%s"
+                    .formatted(program.fileName(), text));
+      }
+    }
+    return Optional.empty();
   }
 }

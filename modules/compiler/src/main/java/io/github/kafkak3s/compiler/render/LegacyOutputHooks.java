@@ -17,6 +17,11 @@ public interface LegacyOutputHooks {
     String add(HasMetadata object);
   }
 
+  /** Returns the text that replaces the description of a jar in the header of its file. */
+  default Optional<String> jarDescription(String fileName) {
+    return Optional.empty();
+  }
+
   /** Returns whether the bundle contains the object. */
   default boolean includes(HasMetadata object) {
     return true;

@@ -282,6 +282,8 @@ public final class Renderer {
       AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);
     }
     String kind = String.valueOf(tree.get("kind")).toLowerCase(Locale.ROOT);
-    rendered.add(new RenderedObject(owner + "-" + kind + ".yaml", tree, origin, patchTarget));
+    String header = JarConfigMapRenderer.fileHeaderComment(tree, compatibility);
+    rendered.add(
+        new RenderedObject(owner + "-" + kind + ".yaml", tree, origin, patchTarget, header));
   }
 }

@@ -16,7 +16,6 @@ public interface ComparisonListener {
    * Called for a cluster that is not committed yet.
    *
    * @param empty a bundle without objects, to compare with
-   * @param after the new bundle; also empty if it has no provisioner, Secrets or declared volumes
    */
   default void clusterAdded(String directory, IndexedBundle empty, IndexedBundle after) {}
 

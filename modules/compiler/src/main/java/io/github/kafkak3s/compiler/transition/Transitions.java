@@ -20,10 +20,8 @@ import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
-import io.github.kafkak3s.manifests.bundle.ManifestFile;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.List;
 import java.util.Map;
@@ -160,10 +158,6 @@ public final class Transitions {
     BundleFiles compiled = previous.withFiles(bundle.manifestFiles());
     if (previous.files().isEmpty()) {
       List<String> former = committed.obsoleteDirectories(currentDirectories);
-      if (former.isEmpty() && !mayHaveAnythingToReport(bundle)) {
-        listener.clusterAdded(directory, emptyBundle(), emptyBundle());
-        return false;
-      }
       IndexedBundle after = indexCompiled(compiled);
       boolean isOnlyOne = currentDirectories.size() == 1
           && after.namespacedClusterName().endsWith("/" + bundle.directory());
@@ -198,14 +192,6 @@ public final class Transitions {
         MOVED_OUTPUT_MESSAGE.formatted(move.from(), move.to()),
         EXPLAIN_GITOPS_COMMAND);
     listener.clusterMoved(directory, move.from(), move.to());
-  }
-
-  /** Searches a new bundle's text, to avoid parsing a bundle that has nothing to report. */
-  private static boolean mayHaveAnythingToReport(Bundle bundle) {
-    return bundle.manifestFiles().values().stream()
-        .map(ManifestFile::textWithoutJar)
-        .anyMatch(text ->
-            text.contains("secret") || text.contains(StateFile.KEY) || text.contains("claimRef"));
   }
 
   private void addStepsForNewCluster(IndexedBundle after) {

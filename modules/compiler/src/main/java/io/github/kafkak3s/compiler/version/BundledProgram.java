@@ -24,29 +24,39 @@ public enum BundledProgram {
       "node",
       Part.NODE_JAR,
       ProgramVersion.REMEMBERED_PEERS,
-      "runs in Kafka's pods. It decides whether a controller may format an empty disk, reports",
-      "readiness as a Java agent, and replaces Kafka's SSL engine factory to reload certificates."),
+      "runs in Kafka's pods, with access to their disks",
+      "decide whether a controller may format an empty disk, and repair its quorum state",
+      "hold back a broker with a new disk, and elect leaders for offline partitions",
+      "shut down a broker whose disk hangs, and halt a JVM that is out of heap",
+      "expire producer ids that threaten the heap",
+      "write the addresses of the other Kafka nodes to the container's /etc/hosts",
+      "report readiness and usage, reload certificates, and delete a killed backup's hard links"),
 
   PROVISION(
       "provision",
       Part.PROVISIONER,
       ProgramVersion.REMEMBERED_PEERS,
-      "is the provisioner. It applies the topics, users and ACLs of kafka.yaml to the cluster",
-      "through Kafka's Admin API."),
+      "is the provisioner, with full access to Kafka's Admin API",
+      "create, change and delete topics, users, ACLs, quotas and group settings",
+      "move replicas and leaders, and unregister removed brokers",
+      "add controllers to the quorum, and set feature versions"),
 
   BACKUP(
       "backup",
       Part.BACKUP,
       ProgramVersion.REMEMBERED_PEERS,
-      "runs in the backup and restore Jobs, on a broker's volumes. It links segment files for",
-      "restic, and rebuilds deleted topics from them."),
+      "runs in the backup and restore Jobs, with access to Kafka and to the brokers' disks",
+      "copy records to the backup repository with restic",
+      "verify backups, and delete expired backups",
+      "restore topics and consumer offsets, and delete an empty topic to restore it"),
 
   RESTARTER(
       "restarter",
       Part.RESTARTER,
       ProgramVersion.MEMORY,
-      "replaces outdated Kafka pods one at a time, through Kubernetes' Eviction API.",
-      "It does not connect to Kafka.");
+      "calls the Kubernetes API, and does not connect to Kafka",
+      "evict or delete outdated Kafka pods",
+      "delete backup Jobs that cannot start");
 
   /**
    * A jar, as it is written to a ConfigMap.
@@ -88,13 +98,20 @@ public enum BundledProgram {
   private final String packageName;
   private final Part part;
   private final ProgramVersion builtVersion;
-  private final String purpose;
+  private final String access;
+  private final String abilities;
 
-  BundledProgram(String packageName, Part part, ProgramVersion builtVersion, String... purpose) {
+  BundledProgram(
+      String packageName,
+      Part part,
+      ProgramVersion builtVersion,
+      String access,
+      String... abilities) {
     this.packageName = packageName;
     this.part = part;
     this.builtVersion = builtVersion;
-    this.purpose = String.join("\n", purpose);
+    this.access = access;
+    this.abilities = String.join("\n", abilities);
   }
 
   public Part part() {
@@ -115,12 +132,14 @@ public enum BundledProgram {
     return packageName + ".jar";
   }
 
-  /**
-   * Returns a description of the program. It starts with the jar's file name and is wrapped into
-   * short lines.
-   */
-  public String description() {
-    return fileName() + " " + purpose;
+  /** Returns a verb phrase that states where the program runs and what it can access. */
+  public String access() {
+    return access;
+  }
+
+  /** Returns the actions of the plugin's own version of the program, each to follow "can". */
+  public List<String> abilities() {
+    return abilities.lines().toList();
   }
 
   /** Returns the first of the {@link #jars}. Its digest identifies the whole program. */

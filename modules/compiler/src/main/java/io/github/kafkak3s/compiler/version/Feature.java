@@ -127,6 +127,7 @@ public enum Feature {
               "A broker whose disk hangs keeps running if no other broker can lead its partitions.")
           .fixes(
               "The disk watchdog can shut down the only in-sync broker, and stops working after brokers are removed.")),
+  ABILITIES_IN_JAR_HEADERS(pods(Level.DNS_OUTAGES)),
   BOUNDED_EARLY_SEGMENTS(pods(Level.DNS_OUTAGES)
       .effect("A flood of producers creates a limited number of segments.")
       .fixes("A long flood of producers creates segments without limit.")),

@@ -26,8 +26,14 @@ public final class PlannedProject {
   private Bundle bundle;
   private int commits;
 
-  public PlannedProject(String kafkaYaml) throws IOException {
+  /** Creates a project without a cluster, which has the given files. */
+  PlannedProject(Map<String, String> files) throws IOException {
     Files.createDirectories(project);
+    CaseFiles.replaceContents(project, files);
+  }
+
+  public PlannedProject(String kafkaYaml) throws IOException {
+    this(Map.of());
     commit(kafkaYaml);
   }
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.kustomize;
 
-import io.github.kafkak3s.core.kubernetes.ApiGroups;
+import io.github.kafkak3s.core.kubernetes.ClusterScopedKinds;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -9,22 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** A Kubernetes object while it is being transformed by a Kustomize build. */
 final class BuiltResource {
-  /**
-   * The kinds that Kustomize treats as cluster-scoped. It sets a namespace on all other kinds,
-   * including cluster-scoped kinds from newer Kubernetes releases.
-   */
-  private static final Set<String> CLUSTER_SCOPED_KINDS = Set.of("""
-      APIService CSIDriver CSINode CertificateSigningRequest ClusterRole ClusterRoleBinding \
-      CustomResourceDefinition IngressClass MutatingWebhookConfiguration Namespace Node \
-      PersistentVolume PodSecurityPolicy PriorityClass RuntimeClass StorageClass \
-      ValidatingWebhookConfiguration VolumeAttachment \
-      """.split(" "));
-
   /** The object's state before each step that may have changed its name or namespace. */
   final List<K8sObject> before = new ArrayList<>();
 
@@ -80,7 +68,7 @@ final class BuiltResource {
    * Returns the namespace that Kustomize assumes, or an empty string for a cluster-scoped object.
    */
   static String effectiveNamespace(K8sObject object) {
-    if (CLUSTER_SCOPED_KINDS.contains(object.kind()) && ApiGroups.isBuiltIn(object.group())) {
+    if (ClusterScopedKinds.isKnownToKustomize(object.group(), object.kind())) {
       return "";
     }
     return object.namespace().isEmpty() ? "default" : object.namespace();

@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.CompileOptions;
 import io.github.kafkak3s.compiler.transition.BundleChanges;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.TransitionRules;
+import io.github.kafkak3s.manifests.bundle.GitAttributes;
 import io.github.kafkak3s.manifests.bundle.OutputComparison;
 import io.github.kafkak3s.manifests.bundle.WriteResult;
 import io.github.kafkak3s.tasks.CompileStep;
@@ -62,7 +63,8 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
   private static void write(
       OutputDirectory output, Compilation compilation, GenerateResultPrinter printer)
       throws TaskFailureException {
-    OutputComparison comparison = output.compareWith(compilation);
+    OutputComparison comparison =
+        GitAttributes.addIfOutputIsNew(output.store(), output.compareWith(compilation));
     Findings findings = new Findings();
     Optional<WriteResult> result = output.store().write(comparison, findings);
     output.failOnErrors(findings);
