@@ -19,14 +19,22 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The sequences in which the agent of commit 4d4fc80c6 discarded records, or left partitions
  * offline. All topics sync unless a test says otherwise, so a killed broker has what it would have
- * after a power cut.
+ * after a power cut. Outages take most of the time, so cases share an outage if they can, each with
+ * its own topic.
  */
 @Requires(Requirement.LINUX)
 @Tag("slow")
@@ -40,70 +48,156 @@ class ElectionFaultsTest {
         kafka: {roles: [broker], replicas: 3, firstNodeId: 0, storage: {size: 1Gi}}
       """;
 
-  /** The survivors have seen the lower setting of "orders", but never that of "unseen". */
+  /**
+   * Four topics have records only on broker 2, and look safe by their present settings.
+   *
+   * <ul>
+   *   <li>"lowered" and "unseen" had a lower {@code min.insync.replicas}. The survivors have seen
+   *       only the setting of "lowered". "plain" is like them without that change, and gets a
+   *       leader.
+   *   <li>"orders" and "inheriting" begin to sync after the cut, through a topic's override and
+   *       through a static default.
+   * </ul>
+   */
   @Test
-  void waitsIfMinIsrWasLowerWhenRecordsWereWritten() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
-      cluster.administer(
-          "topic-config orders min.insync.replicas 1", "create unseen 0,1,2", "create plain 0,1,2");
-      cluster.client().produce(TOPIC, 100);
-      kill(cluster, "kafka-0", "kafka-1");
-      cluster.awaitInSync(2);
-      cluster.client().produce(TOPIC, 100);
-      cluster.administer(
-          "topic-config orders min.insync.replicas 2", "topic-config unseen min.insync.replicas 1");
-      cluster.client().produce("unseen", 5);
-      cluster.administer("topic-config unseen min.insync.replicas 2");
-      kill(cluster, "kafka-2");
-
-      cluster.skipGracePeriod().boot("kafka-0", "kafka-1");
-      BareNode elector = cluster.node("kafka-0").awaitLog("the leader of plain-0");
-      cluster.boot("kafka-2");
-      cluster.awaitInSync(0, 1, 2);
-
-      assertContainsAll(elector.log(), "orders-0 stays offline", "unseen-0 stays offline");
-      assertEquals(200, cluster.sumEndOffsets(TOPIC));
-      assertEquals(5, cluster.sumEndOffsets("unseen"));
-    }
-  }
-
-  /** The setting comes first as a topic's override, and then as a static default. */
-  @Test
-  void waitsIfSyncingIsTurnedOnAfterTheCut() throws Exception {
+  void waitsIfRecordsWereWrittenUnderWeakerSettings() throws Exception {
     String spec = POOLS + "config: {log.flush.interval.messages: 1000000}";
     try (PoweredCluster cluster = PoweredCluster.start(RELEASE, spec)) {
-      cluster.administer("create inheriting 2,0,1", "produce inheriting 20 100");
+      cluster.client().createTopic("lowered", 3, 3, "flush.messages=1");
+      cluster.client().createTopic("unseen", 1, 3, "flush.messages=1");
+      cluster.client().createTopic("plain", 1, 3, "flush.messages=1");
+      cluster.administer(
+          "topic-config lowered min.insync.replicas 1",
+          "create inheriting 2,0,1",
+          "produce inheriting 20 100");
+      cluster.client().produce("lowered", 100);
       for (int i = 0; i < 4; i++) {
         cluster.client().produce(TOPIC, 50);
       }
       cluster.cutPower("kafka-0", "kafka-1");
       cluster.awaitInSync(2);
+      cluster.client().produce("lowered", 100);
+      cluster.administer(
+          "topic-config lowered min.insync.replicas 2", "topic-config unseen min.insync.replicas 1",
+          "produce unseen 5 10", "topic-config unseen min.insync.replicas 2");
       // This broker's kernel has written its page cache before the cut.
       kill(cluster, "kafka-2", CONTROLLER);
 
-      cluster.boot(CONTROLLER, "kafka-0", "kafka-1");
-      cluster.node("kafka-0").awaitLog(STARTED);
+      cluster.skipGracePeriod().boot(CONTROLLER, "kafka-0", "kafka-1");
+      BareNode elector = cluster.node("kafka-0").awaitLog("the leader of plain-0");
+      assertContainsAll(elector.log(), "lowered-0 stays offline", "unseen-0 stays offline");
+
       cluster.administer("topic-config orders flush.messages 1");
       for (String pod : List.of("kafka-0", "kafka-1")) {
         BareNode node = cluster.node(pod).stop();
         node.configure(node.options().with("log.flush.interval.messages", "1"));
       }
-      cluster.skipGracePeriod().boot("kafka-1");
+      cluster.boot("kafka-1");
       cluster.node("kafka-1").awaitLog(STARTED);
       cluster.boot("kafka-0");
       awaitDecisions(cluster, "kafka-0", "orders-0", "inheriting-0");
       cluster.boot("kafka-2");
       cluster.awaitInSync(0, 1, 2);
 
+      assertEquals(200, cluster.sumEndOffsets("lowered"));
+      assertEquals(5, cluster.sumEndOffsets("unseen"));
       assertEquals(200, cluster.sumEndOffsets(TOPIC));
       assertEquals(20, cluster.sumEndOffsets("inheriting"));
     }
   }
 
-  /** Follows the steps of docs/power-cut.md. The throttle stands for a large partition. */
+  /** From Kafka 4.4, a reassignment must not name a cordoned broker. */
   @Test
-  void brokerThatWasStartedByHandDoesNotElectItsPartialCopy() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
+  void cordonedBrokerStartsWithNewDisk() throws Exception {
+    try (PoweredCluster cluster = PoweredCluster.start("4.4.0", POOLS)) {
+      cluster.administer("broker-config 2 cordoned.log.dirs *");
+      cluster.client().produce(TOPIC, 100);
+      assertContainsAll(cluster.administer("await-cordon 2"), "cordoned");
+
+      loseDiskOfLastLeader(cluster);
+
+      assertEquals(100, cluster.sumEndOffsets(TOPIC));
+    }
+  }
+
+  /**
+   * Each case also runs alone. They are ordered because later cases skip the grace period and
+   * remove the agents, which lasts for the life of the cluster.
+   */
+  @Nested
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  class OnSharedCluster {
+    private static PoweredCluster cluster;
+
+    @BeforeAll
+    static void startCluster(@TempDir Path remote) throws Exception {
+      String spec = POOLS + """
+          config:
+            log.flush.start.offset.checkpoint.interval.ms: 300
+            remote.log.storage.system.enable: true
+            remote.log.storage.manager.class.name: %s
+            remote.log.storage.manager.class.path: %s
+            remote.log.metadata.manager.listener.name: REPLICATION
+            remote.log.manager.task.interval.ms: 1000
+            log.retention.check.interval.ms: 1000
+            rlmm.config.remote.log.metadata.topic.num.partitions: 1
+            rsm.config.directory: %s
+          """.formatted(FileStorage.class.getName(), remote, remote);
+      cluster = PoweredCluster.start(RELEASE, spec);
+      cluster.client().produce(TOPIC, 100);
+    }
+
+    @BeforeEach
+    void startStoppedPods() throws Exception {
+      cluster.boot(Stream.concat(Stream.of(CONTROLLER), Stream.of(BROKERS))
+          .filter(pod -> !cluster.node(pod).isRunning())
+          .toArray(String[]::new));
+      cluster.awaitInSync(0, 1, 2);
+    }
+
+    @AfterAll
+    static void stopCluster() throws Exception {
+      if (cluster != null) {
+        cluster.close();
+      }
+    }
+
+    /** "audit" is tiered and idle. "queue" is emptied on broker 1, and stale on broker 0. */
+    @Test
+    @Order(1)
+    void electsReplicasWithoutLocalRecords() throws Exception {
+      cluster
+          .client()
+          .createTopic("audit", 1, 3, "remote.storage.enable=true", "local.retention.ms=5000");
+      cluster.client().produce("audit", 10);
+      cluster.administer("create queue 0,1,2", "produce queue 100 10");
+      for (String pod : BROKERS) {
+        Path segment =
+            cluster.logDirectories(pod).get(0).resolve("audit-0/" + "0".repeat(20) + ".log");
+        Polling.until("local retention on " + pod, () -> !Files.exists(segment));
+      }
+      kill(cluster, "kafka-0");
+      cluster.awaitInSync(1, 2);
+      cluster.administer("produce queue 100 10", "purge queue");
+      Path starts = cluster.logDirectories("kafka-1").get(0).resolve("log-start-offset-checkpoint");
+      Polling.until(() -> Files.readString(starts), text -> text.contains("queue 0 200"));
+
+      loseDiskOfLastLeader(cluster);
+
+      assertContainsAll(
+          cluster.node("kafka-2").log(), "the leader of audit-0", "ends at offset 10 in epoch 0");
+      assertEquals(100, cluster.sumEndOffsets(TOPIC));
+      assertEquals(10, cluster.sumEndOffsets("audit"));
+      assertContainsAll(cluster.node("kafka-2").log(), "broker 1 as the leader of queue-0");
+      assertEquals(200, cluster.sumEndOffsets("queue"));
+      awaitPartition(
+          cluster, "queue", each -> List.copyOf(each.replicas()).equals(List.of(0, 1, 2)));
+    }
+
+    /** Follows the steps of docs/power-cut.md. The throttle stands for a large partition. */
+    @Test
+    @Order(2)
+    void brokerThatWasStartedByHandDoesNotElectItsPartialCopy() throws Exception {
       cluster.administer(
           "create gone 0,2",
           "create kept 1,0",
@@ -133,80 +227,25 @@ class ElectionFaultsTest {
 
       assertEquals(40, cluster.sumEndOffsets("kept"));
     }
-  }
 
-  @Test
-  void electsLeaderOfIdleTieredPartition(@TempDir Path remote) throws Exception {
-    String spec = POOLS + """
-        config:
-          remote.log.storage.system.enable: true
-          remote.log.storage.manager.class.name: %s
-          remote.log.storage.manager.class.path: %s
-          remote.log.metadata.manager.listener.name: REPLICATION
-          remote.log.manager.task.interval.ms: 1000
-          log.retention.check.interval.ms: 1000
-          rlmm.config.remote.log.metadata.topic.num.partitions: 1
-          rsm.config.directory: %s
-        """.formatted(FileStorage.class.getName(), remote, remote);
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, spec)) {
-      cluster
-          .client()
-          .createTopic("audit", 1, 3, "remote.storage.enable=true", "local.retention.ms=5000");
-      cluster.client().produce("audit", 10);
-      cluster.client().produce(TOPIC, 100);
-      for (String pod : BROKERS) {
-        Path segment =
-            cluster.logDirectories(pod).get(0).resolve("audit-0/" + "0".repeat(20) + ".log");
-        Polling.until("local retention on " + pod, () -> !Files.exists(segment));
-      }
-
-      loseDiskOfLastLeader(cluster);
-
-      assertContainsAll(
-          cluster.node("kafka-2").log(), "the leader of audit-0", "ends at offset 10 in epoch 0");
-      assertEquals(100, cluster.sumEndOffsets(TOPIC));
-      assertEquals(10, cluster.sumEndOffsets("audit"));
-    }
-  }
-
-  @Test
-  void prefersEmptiedLogToStaleLog() throws Exception {
-    String spec = POOLS + "config: {log.flush.start.offset.checkpoint.interval.ms: 300}";
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, spec)) {
-      cluster.administer("create queue 0,1,2", "produce queue 100 10");
-      kill(cluster, "kafka-0");
-      cluster.awaitInSync(1, 2);
-      cluster.administer("produce queue 100 10", "purge queue");
-      Path starts = cluster.logDirectories("kafka-1").get(0).resolve("log-start-offset-checkpoint");
-      Polling.until(() -> Files.readString(starts), text -> text.contains("queue 0 200"));
-
-      loseDiskOfLastLeader(cluster);
-
-      assertContainsAll(cluster.node("kafka-2").log(), "broker 1 as the leader of queue-0");
-      assertEquals(200, cluster.sumEndOffsets("queue"));
-      awaitPartition(
-          cluster, "queue", each -> List.copyOf(each.replicas()).equals(List.of(0, 1, 2)));
-    }
-  }
-
-  /**
-   * Equal logs need no other order. Kafka rejects the order that "uneven" needs, until the command
-   * that {@code status} prints has removed the unregistered broker.
-   */
-  @Test
-  void unregisteredBrokerBlocksOnlyPartitionThatNeedsAnotherOrder() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
+    /**
+     * Equal logs need no other order. Kafka rejects the order that "uneven" needs, until the
+     * command that {@code status} prints has removed the unregistered broker.
+     */
+    @Test
+    @Order(3)
+    void unregisteredBrokerBlocksOnlyPartitionThatNeedsAnotherOrder() throws Exception {
       cluster.administer("create uneven 2,0,1");
-      cluster.client().produce(TOPIC, 100);
       kill(cluster, "kafka-0");
       cluster.awaitInSync(1, 2);
       cluster.administer("produce uneven 5 10");
       killWithBrokerTwoLast(cluster);
-      cluster.boot(CONTROLLER, "kafka-0", "kafka-1");
+      // One replica alone cannot prove enough, so no election precedes the unregistration.
+      cluster.skipGracePeriod().boot(CONTROLLER, "kafka-0");
       cluster.node("kafka-0").awaitLog(STARTED);
-      cluster.node("kafka-1").awaitLog(STARTED);
 
       cluster.administer("unregister 2");
+      cluster.boot("kafka-1");
 
       cluster.awaitInSync(0, 1);
       assertEquals(100, cluster.sumEndOffsets(TOPIC));
@@ -220,36 +259,24 @@ class ElectionFaultsTest {
       awaitPartition(cluster, "uneven", each -> each.inSync().equals(Set.of(0, 1)));
       assertEquals(5, cluster.sumEndOffsets("uneven"));
     }
-  }
 
-  /** From Kafka 4.4, a reassignment must not name a cordoned broker. */
-  @Test
-  void cordonedBrokerStartsWithNewDisk() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start("4.4.0", POOLS)) {
-      cluster.administer("broker-config 2 cordoned.log.dirs *");
-      cluster.client().produce(TOPIC, 100);
-      assertContainsAll(cluster.administer("await-cordon 2"), "cordoned");
-
-      loseDiskOfLastLeader(cluster);
-
-      assertEquals(100, cluster.sumEndOffsets(TOPIC));
-    }
-  }
-
-  /** The round is paused on purpose, between reading the metadata and electing. */
-  @Test
-  void roundDoesNotUndoMoveThatEndsMeanwhile() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start(RELEASE, POOLS)) {
+    /** The round is paused on purpose, between reading the metadata and electing. */
+    @Test
+    @Order(4)
+    void roundDoesNotUndoMoveThatEndsMeanwhile() throws Exception {
       cluster.administer("create moved 1,0", "produce moved 5 100");
       cluster.node("kafka-2").stop();
       cluster.administer("move moved 1,2");
       cluster.node("kafka-0").stop();
+      BareNode controller = cluster.node(CONTROLLER);
+      int earlierLog = controller.log().length();
       kill(cluster, "kafka-1");
       cluster.removeAgents(BROKERS);
-      cluster.node(CONTROLLER).awaitLog("Fencing broker 1");
+      Polling.until(
+          () -> controller.log().substring(earlierLog), log -> log.contains("Fencing broker 1"));
       cluster.boot("kafka-2");
       cluster.node("kafka-2").awaitLog(STARTED);
-      Path signal = cluster.node(CONTROLLER).directory().resolve("metadata-read");
+      Path signal = controller.directory().resolve("metadata-read");
       String command = "paused-round moved " + cluster.node("kafka-2").address() + " " + signal;
       FutureTask<String> round = new FutureTask<>(() -> cluster.administer(command));
       new Thread(round, "paused-round").start();
