@@ -11,7 +11,8 @@ import java.util.Random;
  * <p>Voters never go down in the model, but any voter may stay idle, which covers crashes, pauses
  * and network partitions.
  *
- * <p>Without arguments, it checks the real rules and weaker variants in about a minute. The
+ * <p>Without arguments, it checks the real rules and weaker variants in a few seconds, and
+ * fails unless only the weaker variants have violations. With arguments, it fails on a violation. The
  * arguments are: nodes, epochs, records, disk losses, lost-disk rule, new-cluster rule, and
  * optionally a state limit and the seconds to spend on random walks.
  * <ul>
@@ -563,7 +564,7 @@ public final class Model {
   }
 
   /** Searches breadth first, so that a violation is reported with a shortest trace. */
-  static void exploreBreadthFirst(long limit) {
+  static boolean exploreBreadthFirst(long limit) {
     int words = n + 1;
     int capacity = 1 << 20;
     long[] states = new long[words * capacity];
@@ -584,7 +585,7 @@ public final class Model {
       if (next.violation != null) {
         System.out.printf("VIOLATION after %,d states: %s%n", count, next.violation);
         printTrace(states, parents, at, words);
-        return;
+        return false;
       }
       for (Model each : next.states) {
         steps++;
@@ -594,7 +595,7 @@ public final class Model {
               System.out.printf(
                   "no violation in the first %,d states (depth first limit), %,d steps, %d s%n",
                   count, steps, (System.nanoTime() - began) / 1_000_000_000);
-              return;
+              return true;
             }
             capacity *= 2;
             states = Arrays.copyOf(states, words * capacity);
@@ -611,6 +612,7 @@ public final class Model {
     System.out.printf(
         "no violation: all %,d states, %,d steps, %d s%n",
         count, steps, (System.nanoTime() - began) / 1_000_000_000);
+    return true;
   }
 
   static long[] growHashSet(long[] set) {
@@ -663,7 +665,7 @@ public final class Model {
   }
 
   /** Runs random walks, for clusters too large to explore exhaustively. */
-  static void runRandomWalks(int seconds) {
+  static boolean runRandomWalks(int seconds) {
     Random random = new Random(1);
     long end = System.nanoTime() + seconds * 1_000_000_000L;
     long walks = 0, steps = 0, healed = 0, elected = 0;
@@ -676,7 +678,7 @@ public final class Model {
         if (next.violation != null) {
           System.out.printf("VIOLATION in walk %,d: %s%n", walks, next.violation);
           names.forEach(name -> System.out.println("  " + name));
-          return;
+          return false;
         }
         if (next.states.isEmpty()) {
           break;
@@ -697,11 +699,13 @@ public final class Model {
     System.out.printf(
         "no violation in %,d random walks, %,d steps, %,d elections, %,d healed disks%n",
         walks, steps, elected, healed);
+    return true;
   }
 
-  /** The default configurations: the real rules first, then weaker variants. */
-  static final String[] DEFAULT_CONFIGURATIONS = {
-    "3 3 2 2 all double",
+  static final String REAL_RULES = "3 3 2 2 all double";
+
+  /** Each of these must have a violation, which shows that the model can find one. */
+  static final String[] WEAKER_RULES = {
     "3 3 2 2 all always",
     "3 3 2 2 leader double",
     "3 3 2 2 lag double",
@@ -712,15 +716,21 @@ public final class Model {
 
   public static void main(String[] a) {
     if (a.length > 0) {
-      checkConfiguration(a);
-      return;
+      System.exit(checkConfiguration(a) ? 0 : 1);
     }
-    for (String row : DEFAULT_CONFIGURATIONS) {
-      checkConfiguration(row.split(" "));
+    if (!checkConfiguration(REAL_RULES.split(" "))) {
+      throw new AssertionError("The real rules have a violation");
+    }
+    System.out.println("Each of the following weaker rules is expected to have a violation.");
+    for (String row : WEAKER_RULES) {
+      if (checkConfiguration(row.split(" "))) {
+        throw new AssertionError("The model finds no violation of the weaker rules " + row);
+      }
     }
   }
 
-  static void checkConfiguration(String[] a) {
+  /** Returns whether the search has found no violation. */
+  static boolean checkConfiguration(String[] a) {
     n = Integer.parseInt(a[0]);
     epochs = Integer.parseInt(a[1]);
     entries = Integer.parseInt(a[2]);
@@ -741,10 +751,8 @@ public final class Model {
     System.out.printf(
         "%d voters, %d epochs, %d records, %d lost disks; lost disk: %s, new cluster: %s: ",
         n, epochs, entries, losses, lostDisk, newCluster);
-    if (a.length > 7) {
-      runRandomWalks(Integer.parseInt(a[7]));
-    } else {
-      exploreBreadthFirst(a.length > 6 ? Long.parseLong(a[6]) : 60_000_000L);
-    }
+    return a.length > 7
+        ? runRandomWalks(Integer.parseInt(a[7]))
+        : exploreBreadthFirst(a.length > 6 ? Long.parseLong(a[6]) : 60_000_000L);
   }
 }

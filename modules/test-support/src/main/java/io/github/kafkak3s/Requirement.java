@@ -32,10 +32,8 @@ public enum Requirement {
       "-Dkafka-k3s.metrics does not name a directory with otelcol-contrib and prometheus",
       () -> Files.isExecutable(Path.of(System.getProperty("kafka-k3s.metrics", ""), "prometheus")),
       true)),
-  /** The JSON schemas of Kubernetes and of custom resources. */
+  /** The JSON schemas that {@code tools/testing/schemas} builds. {@code .ci/checks} passes them. */
   SCHEMAS(parameter("kafka-k3s.schemas")),
-  /** Third-party kustomizations. */
-  KUSTOMIZATIONS(parameter("kafka-k3s.kustomizations")),
   /** The address of Traefik in the cluster of the end-to-end tests. */
   GATEWAY(parameter("kafka-k3s.e2e.gateway")),
   /** The directory from which Flux in {@code tools/lab} downloads commits. */

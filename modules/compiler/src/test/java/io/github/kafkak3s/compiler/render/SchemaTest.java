@@ -15,10 +15,13 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,21 +31,21 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The schemas are not part of this project, so the tests are skipped unless the system property
  * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
  * {@code k8s-1.36}, each with {@code <group>_<version>_<kind>.json} files, plus such files for
- * custom resources. There is no schema for Gateways; in {@code GatewayE2E}, the API server
- * validates them.
+ * custom resources. {@code tools/testing/schemas} builds it, and {@code .ci/checks} runs these
+ * tests.
  */
 @Requires(Requirement.SCHEMAS)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
+
+  private final Map<String, Schema> schemasByText = new HashMap<>();
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.readAll(bundle)) {
-      if (manifest.hasKind("Gateway")) {
-        continue;
-      }
       for (Path release : listReleaseDirectories()) {
         assertEquals(
             List.of(),
@@ -80,7 +83,7 @@ class SchemaTest {
     }
   }
 
-  private static List<String> validateManifest(Path release, Manifest manifest, String text)
+  private List<String> validateManifest(Path release, Manifest manifest, String text)
       throws IOException {
     String apiVersion = manifest.root().textAt("apiVersion");
     String group = apiVersion.contains("/") ? apiVersion : "core/" + apiVersion;
@@ -88,7 +91,8 @@ class SchemaTest {
     String name = group.replace('/', '_') + "_" + kind + ".json";
     Path ofRelease = release.resolve(name);
     Path file = Files.exists(ofRelease) ? ofRelease : schemaDirectory().resolve(name);
-    Schema schema = REGISTRY.getSchema(Files.readString(file), InputFormat.JSON);
+    Schema schema = schemasByText.computeIfAbsent(
+        Files.readString(file), json -> REGISTRY.getSchema(json, InputFormat.JSON));
     return schema.validate(text, InputFormat.YAML).stream()
         .map(Object::toString)
         .toList();

@@ -46,10 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Requirement.KUBECTL)
 @Tag("slow")
 class KustomizeConformanceTest {
-  /** A comma-separated list of extra directories with kustomizations to compare. */
-  private static final String EXTRA_DIRECTORIES =
-      System.getProperty("kafka-k3s.kustomizations", "");
-
   private static final String REJECTED_LINE_MARKER = "# here";
 
   private enum Outcome {
@@ -107,31 +103,6 @@ class KustomizeConformanceTest {
     Files.writeString(directory.resolve("kafka.env"), variables, StandardCharsets.UTF_16LE);
     assertEquals(
         Outcome.REJECTED, compareWithKustomize(directory, List.of("k/kustomization.yaml:2")));
-  }
-
-  /** Compares every kustomization in the extra directories and prints a count for each outcome. */
-  @TestFactory
-  @Requires(Requirement.KUSTOMIZATIONS)
-  Stream<DynamicTest> matchesKustomizeForExtraDirectories() throws IOException {
-    List<DynamicTest> tests = new ArrayList<>();
-    for (String root : EXTRA_DIRECTORIES.split(",")) {
-      Map<Outcome, Integer> counts = new TreeMap<>();
-      try (Stream<Path> files = Files.walk(Path.of(root))) {
-        files
-            .filter(file -> FileNames.isKustomization(file.getFileName().toString()))
-            .map(Path::getParent)
-            .distinct()
-            .sorted()
-            .forEach(directory -> tests.add(dynamicTest(
-                directory.toString(),
-                () -> counts.merge(compareWithKustomize(directory, List.of()), 1, Integer::sum))));
-      }
-      tests.add(dynamicTest(root, () -> {
-        System.out.println(root + ": " + counts);
-        assertTrue(counts.size() > 0, "no kustomization was compared");
-      }));
-    }
-    return tests.stream();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.github.kafkak3s.tasks.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.github.kafkak3s.Requirement;
@@ -115,11 +116,11 @@ class GitOpsPageTest {
           .formatted(
               object.textAt("apiVersion").replace('/', '_'),
               object.textAt("kind").toLowerCase(Locale.ROOT)));
-      assertEquals(
-          List.of(),
-          SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
-              .getSchema(Files.readString(file), InputFormat.JSON)
-              .validate(document, InputFormat.YAML));
+      Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+          .getSchema(Files.readString(file), InputFormat.JSON);
+      assertEquals(List.of(), schema.validate(document, InputFormat.YAML));
+      String withUnknownField = document.replace("\nspec:\n", "\nspec:\n  unknown: 1\n");
+      assertEquals(1, schema.validate(withUnknownField, InputFormat.YAML).size(), withUnknownField);
     }
   }
 }
