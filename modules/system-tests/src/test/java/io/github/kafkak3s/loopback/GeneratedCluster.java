@@ -507,11 +507,10 @@ public final class GeneratedCluster implements AutoCloseable {
 
   /**
    * Performs a rolling update from the last pod to the first. Clients must be able to write while
-   * each pod is down and after it restarts.
-   *
-   * @return the longest time, in milliseconds, in which no write was acknowledged
+   * each pod is down and after it restarts. Afterwards, the longest gap of each client is that of
+   * the update.
    */
-  public long runRollingUpdate(LiveTraffic... traffic) throws Exception {
+  public void runRollingUpdate(LiveTraffic... traffic) throws Exception {
     List<BareNode> all = new ArrayList<>(nodes.values());
     Collections.reverse(all);
     for (LiveTraffic each : traffic) {
@@ -529,7 +528,6 @@ public final class GeneratedCluster implements AutoCloseable {
         each.awaitWrites();
       }
     }
-    return Stream.of(traffic).mapToLong(LiveTraffic::takeLongestGapMillis).max().orElse(0);
   }
 
   /**

@@ -52,19 +52,17 @@ class RollingUpdateAllReleasesTest {
         text -> text.replaceAll(
             IN_SYNC_PROBE_YAML,
             "readinessProbe:\n            tcpSocket:\n              port: replication\n"));
-    assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
+    assertEquals(1, smallestIsrDuringUpdate(byPort, release, false));
   }
 
   @Reproduces({})
   void writesContinueWithInSyncReadinessProbe(String release) throws Exception {
-    assertEquals(
-        2, smallestIsrDuringUpdate("in sync", LocalBundles.loadGolden("smallest"), release, true));
+    assertEquals(2, smallestIsrDuringUpdate(LocalBundles.loadGolden("smallest"), release, true));
   }
 
   @Reproduces({})
   void writesContinueOnASecuredCluster(String release) throws Exception {
-    assertEquals(
-        2, smallestIsrDuringUpdate("secured", LocalBundles.loadGolden("secured"), release, true));
+    assertEquals(2, smallestIsrDuringUpdate(LocalBundles.loadGolden("secured"), release, true));
   }
 
   /**
@@ -76,8 +74,7 @@ class RollingUpdateAllReleasesTest {
    *     goes down.
    */
   private static int smallestIsrDuringUpdate(
-      String name, ManifestModel bundle, String release, boolean waitsForLaggingBroker)
-      throws Exception {
+      ManifestModel bundle, String release, boolean waitsForLaggingBroker) throws Exception {
     try (RollingUpdateCluster cluster = RollingUpdateCluster.startFromBundle(bundle, release);
         LiveTraffic traffic = cluster.startTraffic("live")) {
       cluster.fillTopic("live", 12);
@@ -87,7 +84,6 @@ class RollingUpdateAllReleasesTest {
       client.awaitQuorum(3, 3);
       traffic.awaitWrites();
       traffic.takeLongestGapMillis();
-      long begin = System.nanoTime();
       AtomicInteger fewest = new AtomicInteger(3);
       AtomicInteger downs = new AtomicInteger();
       CompletableFuture<Void> copying = waitsForLaggingBroker
@@ -105,17 +101,13 @@ class RollingUpdateAllReleasesTest {
           });
       copying.join();
       traffic.awaitWrites();
-      long pause = traffic.takeLongestGapMillis();
+      if (waitsForLaggingBroker) {
+        traffic.assertPausedAtMost(LiveTraffic.HANDOVER_PAUSE);
+      }
       Traffic seen = traffic.stopAndVerify();
-      System.out.printf(
-          "Kafka %s, ready %s: longest pause %s ms, %s of %s records failed, %s lost, update %s s%n",
-          release,
-          name,
-          pause,
-          seen.failed(),
-          seen.sent(),
-          seen.lost(),
-          (System.nanoTime() - begin) / 1_000_000_000);
+      if (waitsForLaggingBroker) {
+        assertEquals(0, seen.failed(), seen::toString);
+      }
       assertEquals(0, seen.lost());
       return fewest.get();
     }

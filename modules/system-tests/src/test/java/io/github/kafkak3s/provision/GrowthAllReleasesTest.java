@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
-import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.LoopbackKubectl;
@@ -32,10 +31,6 @@ class GrowthAllReleasesTest {
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
       """;
-
-  private static double secondsSince(long since) {
-    return (System.nanoTime() - since) / 100_000_000 / 10.0;
-  }
 
   @Reproduces(
       value = {},
@@ -71,23 +66,20 @@ class GrowthAllReleasesTest {
       LiveTraffic traffic = cluster.startTraffic("live", options.configFileFor(cluster));
       traffic.takeLongestGapMillis();
 
-      long begin = System.nanoTime();
       cluster.switchKafkaYaml(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::runProvisioner);
       cluster.startNewPods(List.of("kafka-1", "kafka-2"));
       for (String pod : List.of("kafka-1", "kafka-2")) {
         GeneratedCluster.awaitReady(cluster.node(pod));
       }
-      double ready = secondsSince(begin);
-      final long join = traffic.takeLongestGapMillis();
+      traffic.assertPausedAtMost(LiveTraffic.HANDOVER_PAUSE);
       cluster.node("kafka-0").stop().start();
       GeneratedCluster.awaitReady(cluster.node("kafka-0"));
       traffic.awaitWrites();
-      final long restart = traffic.takeLongestGapMillis();
-      final String said = program.join();
-      double done = secondsSince(begin);
+      traffic.assertPausedAtMost(LiveTraffic.OUTAGE_PAUSE);
+      program.join();
       traffic.awaitWrites();
-      final long copy = traffic.takeLongestGapMillis();
+      traffic.assertPausedAtMost(LiveTraffic.HANDOVER_PAUSE);
 
       client = cluster.connectWithConfig(options.configFileFor(cluster));
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
@@ -109,23 +101,9 @@ class GrowthAllReleasesTest {
 
       cluster.node("kafka-0").kill();
       traffic.awaitWrites();
-      final long kill = traffic.takeLongestGapMillis();
+      traffic.assertPausedAtMost(LiveTraffic.OUTAGE_PAUSE);
       assertEquals(1000, client.consume("old", "others", 1000));
-      Traffic seen = stopTrafficAndAssertNoRecordsLost(traffic);
-      System.out.printf(
-          "Kafka %s%s: new pods ready after %s s, all replicas after %s s; acknowledged %s, lost 0;"
-              + " longest pause while they joined %s ms, in the restart of the old node %s ms, while"
-              + " replicas were copied %s ms, after its kill %s ms%n%s%n",
-          release,
-          extraYaml.isEmpty() ? "" : " secured",
-          ready,
-          done,
-          seen.acknowledged(),
-          join,
-          restart,
-          copy,
-          kill,
-          said);
+      stopTrafficAndAssertNoRecordsLost(traffic);
     }
   }
 

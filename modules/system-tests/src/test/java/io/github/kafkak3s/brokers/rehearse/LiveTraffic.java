@@ -2,6 +2,7 @@ package io.github.kafkak3s.brokers.rehearse;
 
 import io.github.kafkak3s.brokers.rehearse.Rehearsal.Traffic;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -16,6 +17,12 @@ public final class LiveTraffic implements AutoCloseable {
    */
   public static final String CLIENT_MAIN_CLASS =
       "io.github.kafkak3s.brokers.local.child.RehearsalClient";
+
+  /** The limit for a write pause while leaders hand over gracefully. A busy machine meets it. */
+  public static final Duration HANDOVER_PAUSE = Duration.ofSeconds(30);
+
+  /** The limit for a write pause after a crash, or during the restart of the only replica. */
+  public static final Duration OUTAGE_PAUSE = Duration.ofSeconds(60);
 
   private static final String PARTITIONS = "3";
   private static final long TIMEOUT = 60_000;
@@ -89,6 +96,17 @@ public final class LiveTraffic implements AutoCloseable {
   /** Returns the longest acknowledgement gap on any partition since the previous call, in ms. */
   public long takeLongestGapMillis() {
     return ledger.takeLongestGap(clock.now()).length();
+  }
+
+  /**
+   * Takes the {@linkplain #takeLongestGapMillis longest gap}, and fails if it exceeds the limit.
+   */
+  public void assertPausedAtMost(Duration limit) {
+    long pause = takeLongestGapMillis();
+    if (pause > limit.toMillis()) {
+      throw new AssertionError(
+          "writes paused for " + pause + " ms, but the limit is " + limit.toMillis() + " ms");
+    }
   }
 
   /** Stops the producer, reads all records and returns the statistics. */

@@ -53,23 +53,21 @@ public class TlsAllReleasesTest {
     assertEquals(0, seen.lost(), seen::toString);
   }
 
-  /**
-   * Simulates a GitOps sync, running the provisioner during the rolling update. Prints the longest
-   * time for which writes were blocked.
-   */
+  /** Simulates a GitOps sync, running the provisioner during the rolling update. */
   private static void applyChangeWithRollingUpdate(
-      GeneratedCluster cluster, String description, String kafkaYaml, LiveTraffic... traffic)
-      throws Exception {
+      GeneratedCluster cluster, String kafkaYaml, LiveTraffic... traffic) throws Exception {
     cluster.switchKafkaYaml(kafkaYaml);
     CompletableFuture<Void> job = CompletableFuture.runAsync(cluster::runProvisioner);
-    performRollingUpdate(cluster, description, traffic);
+    performRollingUpdate(cluster, traffic);
     job.join();
   }
 
-  private static void performRollingUpdate(
-      GeneratedCluster cluster, String description, LiveTraffic... traffic) throws Exception {
-    long pause = cluster.runRollingUpdate(traffic);
-    System.out.println(description + ": writes paused for at most " + pause + " ms");
+  private static void performRollingUpdate(GeneratedCluster cluster, LiveTraffic... traffic)
+      throws Exception {
+    cluster.runRollingUpdate(traffic);
+    for (LiveTraffic each : traffic) {
+      each.assertPausedAtMost(LiveTraffic.HANDOVER_PAUSE);
+    }
   }
 
   @Reproduces("KK9515")
@@ -79,35 +77,21 @@ public class TlsAllReleasesTest {
       cluster.formatAndStartAll();
       LiveTraffic plain = cluster.startTraffic("plain", cluster.plaintextClientConfig(9092));
       applyChangeWithRollingUpdate(
-          cluster,
-          "to used",
-          PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS,
-          plain);
+          cluster, PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain);
       LiveTraffic secured =
           cluster.startTraffic("secured", cluster.clientConfigFromSecret("kafka-user-ops"));
       applyChangeWithRollingUpdate(
-          cluster,
-          "to open",
-          PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS,
-          plain,
-          secured);
+          cluster, PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
       assertNothingLost(plain);
       applyChangeWithRollingUpdate(
-          cluster, "to closed", TLS_ONLY_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
+          cluster, TLS_ONLY_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
       applyChangeWithRollingUpdate(
-          cluster,
-          "back to open",
-          PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS,
-          secured);
+          cluster, PLAINTEXT_OPEN_YAML.formatted(release) + AUTHENTICATION_FIELDS, secured);
       plain = cluster.startTraffic("again", cluster.plaintextClientConfig(9092));
       applyChangeWithRollingUpdate(
-          cluster,
-          "back to used",
-          PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS,
-          plain,
-          secured);
+          cluster, PLAINTEXT_USED_YAML.formatted(release) + AUTHENTICATION_FIELDS, plain, secured);
       assertNothingLost(secured);
-      applyChangeWithRollingUpdate(cluster, "back to plaintext", plaintext, plain);
+      applyChangeWithRollingUpdate(cluster, plaintext, plain);
       assertNothingLost(plain);
     }
   }
@@ -150,14 +134,14 @@ public class TlsAllReleasesTest {
       LiveTraffic open =
           cluster.startTraffic("open", cluster.clientConfigFromSecret("kafka-client"));
       applyChangeWithRollingUpdate(
-          cluster, "logins beside", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + both, open);
+          cluster, tls + AUTHENTICATION_FIELDS + "  listeners:\n" + both, open);
       LiveTraffic known =
           cluster.startTraffic("known", cluster.clientConfigFromSecret("kafka-user-ops"));
       assertNothingLost(open);
       // Also renew the certificate, as may happen during any update.
       cluster.renewCertificate();
       applyChangeWithRollingUpdate(
-          cluster, "logins alone", tls + AUTHENTICATION_FIELDS + "  listeners:\n" + login, known);
+          cluster, tls + AUTHENTICATION_FIELDS + "  listeners:\n" + login, known);
       assertNothingLost(known);
       assertRefused(
           "Timeout", cluster, cluster.clientConfigFromSecret("kafka-client"), "reach", "open");
@@ -177,10 +161,10 @@ public class TlsAllReleasesTest {
       assertUpdatedNodeIsIsolated(cluster);
       for (CertificateAuthority signer : List.of(old, next)) {
         cluster.installCertificate(signer, old, next);
-        performRollingUpdate(cluster, "both authorities are trusted", traffic);
+        performRollingUpdate(cluster, traffic);
       }
       cluster.installCertificate(next, next);
-      performRollingUpdate(cluster, "the new one alone", traffic);
+      performRollingUpdate(cluster, traffic);
       assertNothingLost(traffic);
     }
   }
