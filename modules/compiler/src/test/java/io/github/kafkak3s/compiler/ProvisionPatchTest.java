@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -112,6 +113,21 @@ class ProvisionPatchTest {
     assertEquals(List.of("provision"), namesOf(pod, "containers"));
     assertEquals("512Mi", memoryLimitOf(pod));
     assertEquals(List.of("KAFKA_OPTS"), namesOf(pod.itemsAt("containers").get(0), "env"));
+  }
+
+  @Test
+  void heapPatchOfManualKeepsOtherVariables() throws IOException {
+    YamlNode pod =
+        patchPod(Files.readAllLines(CaseFiles.repositoryRoot().resolve("docs/topics.md")).stream()
+            .dropWhile(line -> !line.endsWith("If the provisioner runs out of memory"))
+            .takeWhile(line -> !line.equals("```"))
+            .filter(line -> line.contains("{op:"))
+            .map(line -> line.substring(line.indexOf('{')))
+            .toArray(String[]::new));
+    assertEquals("512Mi", memoryLimitOf(pod));
+    assertEquals(
+        List.of("KAFKA_JMX_OPTS", "KAFKA_OPTS"),
+        namesOf(pod.itemsAt("containers").get(0), "env"));
   }
 
   /** A limit that is too low for the JVM was meant for the former idle container. */

@@ -56,7 +56,7 @@ public record Proof(
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
   private static final String NEW_TOPICS_ONLY_CAVEAT =
-      "this applies only to new topics, because existing topics keep their replicas";
+      "this applies only to new topics, so check the replication factor of existing topics";
 
   private static final String JWKS_URL_PROPERTY = "sasl.oauthbearer.jwks.endpoint.url";
 

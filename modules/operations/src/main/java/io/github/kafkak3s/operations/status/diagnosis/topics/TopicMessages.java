@@ -14,9 +14,9 @@ final class TopicMessages {
 
   static Problem morePartitions(StatusContext context, String topic, int live, int declared) {
     Advice advice = new Advice(context);
-    return Problem.warning(
-            "Topic \"" + topic + "\" has " + live + " partitions, but kafka.yaml declares "
-                + declared + ". The topic provisioner will fail at its next run")
+    return Problem.warning("Topic \"" + topic + "\" has " + live
+            + " partitions, but kafka.yaml declares " + declared
+            + ". The provisioner reports this as a failure, and applies all other changes")
         .withHelp(
             "keep the extra partitions, because Kafka cannot remove them",
             advice.edit("set topics." + topic + ".partitions to " + live))
@@ -27,7 +27,7 @@ final class TopicMessages {
     Advice advice = new Advice(context);
     return Problem.warning(
             "Topic \"" + topic + "\" has " + live + " replicas, but kafka.yaml declares " + declared
-                + ". The topic provisioner will fail at its next run")
+                + ". The provisioner reports this as a failure, and applies all other changes")
         .withHelp(
             advice.edit("set topics." + topic + ".replicationFactor to " + live),
             "if you want fewer replicas, deploy that change first. Then lower"
