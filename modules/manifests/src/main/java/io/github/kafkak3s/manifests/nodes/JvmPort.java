@@ -37,8 +37,6 @@ public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
    */
   private static final List<String> JMX_PORT_VARIABLES = List.of("JMX_PORT", "KAFKA_JMX_PORT");
 
-  private static final List<String> JVM_OPTION_VARIABLES =
-      List.of("KAFKA_JMX_OPTS", "KAFKA_OPTS", "EXTRA_ARGS", "JAVA_TOOL_OPTIONS");
   private static final Pattern JMX_PORT_OPTION =
       Pattern.compile("-Dcom\\.sun\\.management\\.jmxremote\\.port=([0-9]{1,5})(?![0-9])");
 
@@ -60,7 +58,7 @@ public record JvmPort(JvmComponent owner, int number, EnvVariable variable) {
       String text = variable.isSecret() ? "" : variable.value().orElse("");
       if (JMX_PORT_VARIABLES.contains(variable.name())) {
         addPortIfValid(JvmComponent.JMX, text.trim(), variable, ports);
-      } else if (JVM_OPTION_VARIABLES.contains(variable.name())) {
+      } else if (JvmOptionVariables.includes(variable)) {
         addMatchedPorts(JvmComponent.JMX, JMX_PORT_OPTION.matcher(text), variable, ports);
         addMatchedPorts(
             JvmComponent.AGENT, JMX_EXPORTER_AGENT_OPTION.matcher(text), variable, ports);

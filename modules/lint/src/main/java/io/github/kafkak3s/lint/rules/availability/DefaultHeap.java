@@ -10,6 +10,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
+import io.github.kafkak3s.manifests.nodes.JvmOptionVariables;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.Optional;
@@ -73,15 +74,14 @@ public final class DefaultHeap implements TemplateRule {
 
   private static void checkRejectedOptions(KafkaNode node, Reporter reporter) {
     int java = node.image().oldestJavaVersion(node.container().image().tag().orElse("latest"));
-    for (String name : RemovedJvmOptions.JVM_OPTION_VARIABLES) {
-      Optional<EnvVariable> variable = node.environment().get(name);
-      Optional<String> option = variable
-          .flatMap(EnvVariable::value)
-          .flatMap(options -> RemovedJvmOptions.findRejectedOption(options, java));
+    for (EnvVariable variable : JvmOptionVariables.of(node)) {
+      String name = variable.name();
+      Optional<String> option =
+          variable.value().flatMap(options -> RemovedJvmOptions.findRejectedOption(options, java));
       if (option.isPresent()) {
         reporter
             .at(
-                variable.get().valueLocation(),
+                variable.valueLocation(),
                 "%s contains %3$s, which Java %2$s of this image does not support"
                     .formatted(name, java, option.get()))
             .severity(Severity.ERROR)
@@ -91,11 +91,11 @@ public final class DefaultHeap implements TemplateRule {
           && node.image().hasKnownEntrypoint()
           && node.image().hasJava()) {
         variable
-            .flatMap(EnvVariable::value)
+            .value()
             .flatMap(InvalidHeapOptions::findMalformedOption)
             .ifPresent(
                 fault -> reporter
-                    .at(variable.get().valueLocation(), name + " is invalid, because " + fault)
+                    .at(variable.valueLocation(), name + " is invalid, because " + fault)
                     .severity(Severity.ERROR)
                     .consequence(REJECTED_CONSEQUENCE)
                     .help(

@@ -1,7 +1,6 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,11 +10,6 @@ import java.util.Optional;
  * ({@code arguments.cpp}).
  */
 final class RemovedJvmOptions {
-  /** The variables from which Kafka's start scripts and the JVM read options. */
-  static final List<String> JVM_OPTION_VARIABLES = List.of("""
-      KAFKA_HEAP_OPTS KAFKA_OPTS KAFKA_JVM_PERFORMANCE_OPTS KAFKA_GC_LOG_OPTS KAFKA_JMX_OPTS \
-      KAFKA_LOG4J_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS \
-      """.split(" "));
 
   /** The first Java release that rejects each option. */
   private static final Map<String, Integer> REMOVAL_RELEASE_BY_OPTION = parseRemovalTable("""

@@ -5,10 +5,10 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.JvmOptionVariables;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
-import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,8 +122,8 @@ public final class RequestExceedsHeap implements TemplateRule {
   }
 
   private static boolean setsDirectMemory(KafkaNode node) {
-    return RemovedJvmOptions.JVM_OPTION_VARIABLES.stream()
-        .flatMap(name -> node.environment().get(name).flatMap(EnvVariable::value).stream())
+    return JvmOptionVariables.of(node).stream()
+        .flatMap(variable -> variable.value().stream())
         .anyMatch(options -> DIRECT_MEMORY_OPTION.matcher(options).find());
   }
 

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.TokenValidation;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.nodes.JvmOptionVariables;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -24,19 +25,6 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
       "org.apache.kafka.sasl.oauthbearer.allowed.urls";
   private static final Pattern ALLOWED_URLS_OPTION =
       Pattern.compile("-D" + Pattern.quote(ALLOWED_URLS_PROPERTY) + "=([\"']?)([^\\s\"']*)\\1");
-
-  /**
-   * The variables that hold JVM options. If a system property is set twice, the last value wins.
-   */
-  private static final List<String> JVM_OPTION_VARIABLES = List.of(
-      "JAVA_TOOL_OPTIONS",
-      "JDK_JAVA_OPTIONS",
-      "KAFKA_HEAP_OPTS",
-      "KAFKA_JVM_PERFORMANCE_OPTS",
-      "KAFKA_GC_LOG_OPTS",
-      "KAFKA_JMX_OPTS",
-      "KAFKA_LOG4J_OPTS",
-      "KAFKA_OPTS");
 
   void check() {
     if (!node.isReleaseKnown() || !node.release().isAtLeast(Threshold.OAUTH_ALLOWED_URLS)) {
@@ -104,16 +92,13 @@ record OauthBearerCheck(KafkaNode node, Reporter reporter) {
       return Optional.empty();
     }
     String allowed = "";
-    for (String name : JVM_OPTION_VARIABLES) {
-      Optional<EnvVariable> variable = node.environment().get(name);
-      if (variable.isPresent()) {
-        if (variable.get().value().isEmpty()) {
-          return Optional.empty();
-        }
-        Matcher property = ALLOWED_URLS_OPTION.matcher(variable.get().value().get());
-        while (property.find()) {
-          allowed = property.group(2);
-        }
+    for (EnvVariable variable : JvmOptionVariables.of(node)) {
+      if (variable.value().isEmpty()) {
+        return Optional.empty();
+      }
+      Matcher property = ALLOWED_URLS_OPTION.matcher(variable.value().get());
+      while (property.find()) {
+        allowed = property.group(2);
       }
     }
     return Optional.of(allowed);

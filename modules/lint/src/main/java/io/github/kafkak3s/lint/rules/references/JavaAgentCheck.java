@@ -1,10 +1,9 @@
 package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.nodes.JvmOptionVariables;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.EnvVariable;
-import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -12,26 +11,19 @@ import java.util.regex.Pattern;
  * missing agent is usually the JMX exporter.
  */
 record JavaAgentCheck(KafkaNode node, Reporter reporter) {
-  private static final List<String> JVM_OPTION_VARIABLES = List.of(
-      "KAFKA_OPTS",
-      "KAFKA_JMX_OPTS",
-      "KAFKA_HEAP_OPTS",
-      "KAFKA_JVM_PERFORMANCE_OPTS",
-      "JAVA_TOOL_OPTIONS");
   private static final Pattern DOCKER_HUB_IMAGE = Pattern.compile("(docker\\.io/)?[a-z]+/[^/]+$");
   private static final String JAVA_AGENT_OPTION = "-javaagent:";
 
   void check() {
-    for (String name : JVM_OPTION_VARIABLES) {
-      Optional<EnvVariable> variable = node.environment().get(name);
-      for (String word : variable.flatMap(EnvVariable::value).orElse("").split("\\s+")) {
+    for (EnvVariable variable : JvmOptionVariables.of(node)) {
+      for (String word : variable.value().orElse("").split("\\s+")) {
         String path = word.startsWith(JAVA_AGENT_OPTION)
             ? word.substring(JAVA_AGENT_OPTION.length()).split("=", 2)[0]
             : "";
         if (path.startsWith("/") && isJarMissing(path)) {
           reporter
               .at(
-                  variable.get().valueLocation(),
+                  variable.valueLocation(),
                   "%s does not exist in the pod %s. Neither the image %s nor a mount provides that file"
                       .formatted(path, node.podName(), node.container().image().text()))
               .consequence(
