@@ -7,12 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
 
 /** Matches files against the {@code .gitignore} files of a repository. */
 final class GitIgnore {
   /**
-   * The maximum number of wildcards in a .gitignore pattern. Patterns with more wildcards are
-   * skipped, because matching them can be slow.
+   * The maximum number of wildcards in the pattern for one file or directory name. A pattern with
+   * more matches nothing, because matching it can be slow.
    */
   private static final int MAX_WILDCARDS = 4;
 
@@ -44,14 +45,30 @@ final class GitIgnore {
     return false;
   }
 
+  /** Returns whether a pattern matches a path or one of its parent directories. */
   private static boolean matches(String pattern, Path path) {
-    String glob = (pattern.contains("/") ? "" : "**/") + pattern.replaceFirst("^/", "");
+    String anchored = (pattern.contains("/") ? "" : "**/") + pattern.replaceFirst("^/", "");
+    // The numbers of leading names of the path that the segments so far can match.
+    int[] depths = {0};
+    for (String segment : anchored.split("/", -1)) {
+      depths = segment.equals("**")
+          ? IntStream.range(depths[0], path.getNameCount()).toArray()
+          : IntStream.of(depths)
+              .filter(
+                  depth -> depth < path.getNameCount() && matchesName(segment, path.getName(depth)))
+              .map(depth -> depth + 1)
+              .toArray();
+      if (depths.length == 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean matchesName(String glob, Path name) {
     try {
-      return !pattern.isEmpty()
-          && pattern.chars().filter(c -> c == '*').count() <= MAX_WILDCARDS
-          && path.getFileSystem()
-              .getPathMatcher("glob:" + glob.replace("**/", "{,**/}") + "{,/**}")
-              .matches(path);
+      return glob.chars().filter(c -> c == '*').count() <= MAX_WILDCARDS
+          && name.getFileSystem().getPathMatcher("glob:" + glob).matches(name);
     } catch (PatternSyntaxException e) {
       return false;
     }
