@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.operations.importer.ImportResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,5 +94,36 @@ class ImportRisksTest {
     assertStated(true, text, importOf(STATEFUL_SET.formatted(1, DATA, KRAFT)));
     assertStated(
         false, text, importOf(ImportedTree.cluster(ImportedTree.SCRAM, ImportedTree.SIMPLE)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      true  | by-hand | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
+      true  | disks   | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: kubernetes.io/no-provisioner
+      false | disks   | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: driver.longhorn.io
+      false | fast    | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
+      false | local-path | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: local-path}
+      """)
+  void statesThatClassCannotCreateVolumes(boolean isStated, String storageClass, String object)
+      throws IOException {
+    String workload = STATEFUL_SET
+        .formatted(3, DATA, KRAFT)
+        .replace("spec: {resources", "spec: {storageClassName: " + storageClass + ", resources");
+    String strimzi = """
+        {apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: bus}, spec: {kafka: {version: 4.1.0}, zookeeper: null}}
+        ---
+        apiVersion: kafka.strimzi.io/v1beta2
+        kind: KafkaNodePool
+        metadata: {name: all, labels: {strimzi.io/cluster: bus}}
+        spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 40Gi, class: %s}}
+        """.formatted(storageClass);
+
+    for (String cluster : List.of(workload, strimzi)) {
+      String written = importOf(
+              "apiVersion: v1\nkind: List\nitems: [{" + object + "}]\n---\n" + cluster)
+          .kafkaYaml();
+      assertTrue(written.contains("size: 40Gi"), written);
+      assertEquals(isStated, written.contains("Pending"), written);
+    }
   }
 }

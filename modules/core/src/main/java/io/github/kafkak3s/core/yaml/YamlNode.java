@@ -119,6 +119,12 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return here;
   }
 
+  /** Returns whether a path has a value other than null. Kubernetes drops a field that is null. */
+  public final boolean has(String... path) {
+    YamlNode value = at(path);
+    return value != null && !(value instanceof YamlScalar scalar && scalar.isNull());
+  }
+
   /** Returns the location of the value at a path, or of its nearest existing ancestor. */
   public final SourceLocation locationOf(String... path) {
     YamlNode nearest = this;

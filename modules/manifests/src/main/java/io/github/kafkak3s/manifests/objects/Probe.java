@@ -50,7 +50,7 @@ public record Probe(String field, YamlMap node, SourceLocation location) {
   }
 
   public boolean isExec() {
-    return node.at("exec") != null;
+    return node.has("exec");
   }
 
   /** Returns a numeric field of the probe, or the Kubernetes default if the field is 0 or unset. */

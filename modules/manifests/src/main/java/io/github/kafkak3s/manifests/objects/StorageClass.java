@@ -153,4 +153,19 @@ public record StorageClass(String name, Optional<K8sObject> object) {
         .map(policy -> policy.isEmpty() || policy.equals("Delete"))
         .orElse(name.equals(K3S_DEFAULT));
   }
+
+  /**
+   * Returns whether the class appears to have only volumes that were created by hand. Without a
+   * StorageClass object, such a volume among the given objects is taken as evidence.
+   */
+  public boolean lacksProvisioner(List<K8sObject> objects) {
+    if (!provisioner().isEmpty()) {
+      return provisioner().equals("kubernetes.io/no-provisioner");
+    }
+    return !isLikelyPreinstalled()
+        && PersistentVolume.findAllIn(objects).stream()
+            .filter(volume -> volume.storageClass().equals(name))
+            .anyMatch(volume ->
+                !volume.object().annotations().containsKey("pv.kubernetes.io/provisioned-by"));
+  }
 }

@@ -146,7 +146,7 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
   }
 
   public boolean usesZooKeeper() {
-    return kafka.node().at("spec", "zookeeper") != null && !isEnabled("strimzi.io/kraft");
+    return kafka.node().has("spec", "zookeeper") && !isEnabled("strimzi.io/kraft");
   }
 
   /** Returns whether Strimzi ignores the replicas and the storage in {@code spec.kafka}. */
@@ -156,7 +156,7 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
     }
 
     return isEnabled("strimzi.io/node-pools")
-        || spec().at("replicas") == null
+        || !spec().has("replicas")
         || !nodePools().isEmpty();
   }
 

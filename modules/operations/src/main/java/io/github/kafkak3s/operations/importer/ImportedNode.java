@@ -3,6 +3,8 @@ package io.github.kafkak3s.operations.importer;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -94,6 +96,19 @@ record ImportedNode(
               + (lostDir.isEmpty()
                   ? "."
                   : ". kafka.yaml allows only one value for all volumes, so " + COPY_TOPICS_ADVICE);
+    }
+
+    /** Returns a copy whose comment also states if the storage class cannot create volumes. */
+    Disk withProvisioningComment(List<K8sObject> objects) {
+      StorageClass used =
+          StorageClass.of(objects, Optional.of(storageClass).filter(name -> !name.isEmpty()));
+      if (!used.lacksProvisioner(objects)) {
+        return this;
+      }
+      String advice =
+          " The manifests have no provisioner for the class %s, so new PVCs stay Pending. Create a PersistentVolume for each, or set nodes and path instead of class (docs/declared-volumes.md)."
+              .formatted(used.name());
+      return new Disk(size, storageClass, volumes, logDir, user, (comment + advice).strip());
     }
 
     /** Returns a disk of unknown size. */

@@ -75,7 +75,7 @@ final class StrimziAccess {
     if (cluster.spec().at("listeners") instanceof YamlMap) {
       // Before the API version v1beta2, listeners were a map. That form is not imported.
       return cluster.spec().entriesAt("listeners").stream()
-          .anyMatch(entry -> entry.value().at("authentication") == null);
+          .anyMatch(entry -> !entry.value().has("authentication"));
     }
     return listeners.isEmpty() || !listeners.stream().allMatch(ListenerFacts::isAuthenticated);
   }

@@ -45,6 +45,7 @@ final class StrimziClusters {
   private static final String DEFAULT_OPERATOR_FIELDS =
       "entityOperator={} entityOperator/(topic|user)Operator={}";
 
+  private final ManifestSet set;
   private final StrimziModel model;
   private final StrimziCluster cluster;
   private final K8sObject kafka;
@@ -54,6 +55,7 @@ final class StrimziClusters {
   private final ConsumedFields source;
 
   private StrimziClusters(ManifestSet set, StrimziModel model) {
+    this.set = set;
     this.model = model;
     this.cluster = model.resources();
     this.kafka = cluster.kafka();
@@ -94,7 +96,7 @@ final class StrimziClusters {
           .forEach(user -> notes.listItem(
               "Users that were left out, because no listener had authentication", user));
     }
-    if (kafka.node().at("spec", "kafkaExporter") != null) {
+    if (kafka.node().has("spec", "kafkaExporter")) {
       notes.explain("To run a metrics exporter, add metrics: {}.", SPEC);
     }
     Map<String, Map<String, Object>> topics = readTopics();
@@ -212,7 +214,7 @@ final class StrimziClusters {
         nodePool.isInline() || cluster.usesZooKeeper() || nodePool.roles().isEmpty()
             ? EnumSet.allOf(Role.class)
             : nodePool.roles();
-    YamlNode resources = pool.at("resources") == null ? spec : pool;
+    YamlNode resources = pool.has("resources") ? pool : spec;
     String heap = source.consumeText(pool, "jvmOptions", "-Xmx");
     String heapOfAll = source.consumeText(spec, "jvmOptions", "-Xmx");
     if (pool.textAt("jvmOptions", "-Xms").equals(heap)) {
@@ -257,10 +259,11 @@ final class StrimziClusters {
           "The records were not on a PersistentVolume (KK6008)", Optional.empty());
     }
     return Disk.of(
-        volumes.stream().map(volume -> source.consumeText(volume, "size")).toList(),
-        volumes.stream().map(volume -> volume.textAt("class")).toList(),
-        logDir,
-        IMAGE_USER);
+            volumes.stream().map(volume -> source.consumeText(volume, "size")).toList(),
+            volumes.stream().map(volume -> volume.textAt("class")).toList(),
+            logDir,
+            IMAGE_USER)
+        .withProvisioningComment(set.objects());
   }
 
   private Map<String, Map<String, Object>> readTopics() {

@@ -85,8 +85,7 @@ final class StrimziListeners {
     for (YamlNode listener : kafka.itemsAt("listeners")) {
       YamlNode authentication = listener.at("authentication");
       if (authentication != null && authentication.textAt("type").equals("oauth")) {
-        if (authentication.at("customClaimCheck") != null
-            || authentication.at("userNamePrefix") != null) {
+        if (authentication.has("customClaimCheck") || authentication.has("userNamePrefix")) {
           notes.explain(
               "OAuth was not imported, because without customClaimCheck and userNamePrefix, other tokens would be accepted for a user.",
               List.of("spec", "authentication"));
@@ -167,7 +166,7 @@ final class StrimziListeners {
   /** Returns the entries that configure the bootstrap address and the brokers' addresses. */
   private static List<YamlNode> addressEntries(YamlNode listener) {
     List<YamlNode> endpoints = new ArrayList<>(listener.itemsAt("configuration", "brokers"));
-    if (listener.at("configuration", "bootstrap") != null) {
+    if (listener.has("configuration", "bootstrap")) {
       endpoints.add(0, listener.at("configuration", "bootstrap"));
     }
     return endpoints;

@@ -87,7 +87,7 @@ final class WorkloadNodes {
           ids.get(nodeKey(node)),
           new PoolProperties(
               roles,
-              readDisk(node),
+              readDisk(node).withProvisioningComment(bundle.set().objects()),
               readResources(node),
               MemoryFields.heapOf(
                   node.environment().knownValue(HeapSize.VARIABLE).orElse("")),

@@ -29,8 +29,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
             reporter.bundle().storageClass(directory.storageClass()).pinsPodToNode())
         .findFirst();
     Optional<YamlMap> toleration = findUnreachableToleration(workload);
-    boolean isEvicted =
-        toleration.map(each -> each.at(TOLERATION_SECONDS) != null).orElse(true);
+    boolean isEvicted = toleration.map(each -> each.has(TOLERATION_SECONDS)).orElse(true);
     if (local.isPresent() && isEvicted && !workload.object().hasKind("DaemonSet")) {
       report(reporter, workload, local.get(), toleration);
     }
