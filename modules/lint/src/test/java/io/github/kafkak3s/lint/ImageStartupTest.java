@@ -176,7 +176,7 @@ class ImageStartupTest {
       registry.example/own/kafka:1.2 | '' | DEFAULT_REPLICATION_FACTOR
       wurstmeister/kafka:2.13-2.8.1  | '' | OFFSETS_TOPIC_REPLICATION_FACTOR
       registry.example/own/kafka:1.2 | exec kafka-server-start.sh /etc/own.properties | \\w+
-      confluentinc/cp-kafka:8.0.0    | exec kafka-server-start /etc/kafka/server.properties | NONE
+      confluentinc/cp-kafka:8.0.0    | exec kafka-server-start /etc/kafka/own.properties | NONE
       """)
   void warnsIfReplicationCannotBeChecked(String image, String script, String removed)
       throws IOException {
@@ -291,5 +291,46 @@ class ImageStartupTest {
 
     assertEquals(Severity.ERROR, finding.severity());
     assertEquals("the kustomization is empty", finding.message());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 7.9.1, /etc/kafka/kraft/server.properties, true",
+    "true, 7.6.0, /etc/kafka/kraft/broker.properties, true",
+    "true, 8.0.0, /etc/kafka/server.properties, mkdir -p /tmp/logs",
+    "false, 8.0.0, /etc/kafka/server.properties, cp -r /mnt/own/. /etc/kafka",
+    "false, 8.0.0, /etc/kafka/server.properties, printenv >> /etc/kafka/server.properties",
+    "false, 8.0.0, /etc/kafka/kafka.properties, /etc/confluent/docker/configure"
+  })
+  void reportsBypassedEntrypointOfConfluent(
+      boolean isReported, String tag, String file, String before) throws IOException {
+    String image = "confluentinc/cp-kafka:" + tag;
+    String errors = errorsOf(manifests(image, before + "; exec kafka-server-start " + file));
+
+    assertEquals(isReported, errors.contains("KK4005"), errors);
+    assertEquals("", errorsOf(manifests(image, "exec /etc/confluent/docker/run")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '#', textBlock = """
+      [ERROR]   # set -e; sed /^log.dirs/d SAMPLE > /tmp/k.properties
+      [ERROR]   # set -e; cp SAMPLE /tmp/k.properties
+      [ERROR]   # set -e; cd /opt/kafka; cat < config/kraft/broker.properties > /tmp/k.properties
+      [WARNING] # grep -v log.dirs SAMPLE > /tmp/k.properties
+      [WARNING] # cp SAMPLE /tmp/k.properties && echo copied
+      []        # set -e; cp SAMPLE /tmp/k.properties || cp /opt/kafka/config/server.properties /tmp/k.properties
+      []        # set -e; if [ -f SAMPLE ]; then cp SAMPLE /tmp/k.properties; fi
+      []        # set -e; mkdir -p /opt/kafka/config/kraft; echo a=b >> SAMPLE; cp SAMPLE /tmp/k.properties
+      """)
+  void reportsScriptThatReadsRemovedSample(String severities, String commands) throws IOException {
+    String script = commands.replace("SAMPLE", SAMPLE) + "; " + formatAndStart("/tmp/k.properties");
+
+    assertEquals(
+        severities,
+        lint(manifests(APACHE_4, script), "KK1014").stream()
+            .map(each -> each.severity().name())
+            .toList()
+            .toString());
+    assertEquals(List.of(), lint(manifests(APACHE_3, script), "KK1014"));
   }
 }

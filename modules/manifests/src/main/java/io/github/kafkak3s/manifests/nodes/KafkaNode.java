@@ -15,6 +15,7 @@ import io.github.kafkak3s.manifests.objects.PodIdentity;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.ContainerRun;
 import io.github.kafkak3s.manifests.start.Environment;
@@ -251,6 +252,17 @@ public record KafkaNode(
   public boolean startsWithRemovedSample() {
     return (isReleaseKnown || container().image().isMutable())
         && SampleConfig.isRemoved(resolvedPod, effectiveConfig.catalogue());
+  }
+
+  /** Returns the first command of the pod's scripts that reads a sample which its release lacks. */
+  public Optional<ScriptRun.FileRead> findReadOfRemovedSample() {
+    if (!isReleaseKnown && !container().image().isMutable()) {
+      return Optional.empty();
+    }
+    return runs.stream()
+        .filter(run -> run.container().image().text().equals(container().image().text()))
+        .flatMap(run -> SampleConfig.findReadOfRemoved(run, effectiveConfig.catalogue()).stream())
+        .findFirst();
   }
 
   static boolean hasKraftOrZooKeeperConfig(KafkaNodeConfig effective) {

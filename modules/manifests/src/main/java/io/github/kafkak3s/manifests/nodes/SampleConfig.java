@@ -1,13 +1,16 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.LocatedText;
+import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
+import io.github.kafkak3s.manifests.start.ContainerRun;
 import io.github.kafkak3s.manifests.start.PodStartupTracer;
 import io.github.kafkak3s.manifests.start.ProcessLaunch;
 import io.github.kafkak3s.manifests.start.ResolvedPod;
@@ -36,9 +39,16 @@ final class SampleConfig {
   private static final Pattern SAMPLE_FILE_PATH = Pattern.compile(
       "(?:/opt/kafka/|\\./)?(config/(kraft/)?(?:reconfig-)?(server|broker|controller)\\.properties)");
 
+  /** Matches the samples of Confluent's images, whose properties are unknown. */
+  private static final Pattern CONFLUENT_SAMPLE_PATH =
+      Pattern.compile("/etc/kafka/(?:kraft/)?(?:server|broker|controller)\\.properties");
+
   /** Programs that may be given a properties file, and whose effect on it is known. */
   private static final Pattern SIMULATED_PROGRAM =
       Pattern.compile("ch(?:grp|mod|own)|cp|ls|mkdir|mv");
+
+  private static final Pattern CONFIG_PATH =
+      Pattern.compile("config|^/etc/kafka(?!/docker|/secrets)");
 
   private SampleConfig() {}
 
@@ -51,6 +61,16 @@ final class SampleConfig {
     return mayModifySampleFile(launch, path.substring(path.lastIndexOf('/') + 1))
         ? Map.of()
         : originalPropertiesAt(path, container, catalogue);
+  }
+
+  /** Returns whether a path is a sample of a public image that no mount or script has changed. */
+  static boolean isUnchanged(String path, ResolvedPod pod, OptionCatalogue catalogue) {
+    if (pod.container().image().kafkaImageFamily() != KafkaImage.CONFLUENT) {
+      return !propertiesAt(path, pod.container(), pod.mainLaunch(), catalogue).isEmpty();
+    }
+    return CONFLUENT_SAMPLE_PATH.matcher(path).matches()
+        && pod.container().mountOf(path).isEmpty()
+        && !mayModifySampleFile(pod.mainLaunch(), path.substring(path.lastIndexOf('/') + 1));
   }
 
   /**
@@ -142,6 +162,28 @@ final class SampleConfig {
         && !mayModifySampleFile(pod.mainLaunch(), path.substring(path.lastIndexOf('/') + 1));
   }
 
+  /** Returns the first read of a removed sample in a container's scripts. */
+  static Optional<ScriptRun.FileRead> findReadOfRemoved(
+      ContainerRun run, OptionCatalogue catalogue) {
+    if (run.commands().stream().anyMatch(SampleConfig::mayRestoreRemovedDirectory)) {
+      return Optional.empty();
+    }
+    return run.runs().stream()
+        .flatMap(script -> script.requiredFiles().stream())
+        .filter(read -> {
+          Matcher sample = SAMPLE_FILE_PATH.matcher(read.path());
+          return isSampleInImage(sample, run.container())
+              && isInRemovedDirectory(sample, catalogue);
+        })
+        .findFirst();
+  }
+
+  private static boolean mayRestoreRemovedDirectory(Command command) {
+    return command.name().matches("(?!kafka-).*\\.sh|tar|unzip")
+        || command.words().stream()
+            .anyMatch(word -> word.text().raw().matches("(.*config/)?kraft/?"));
+  }
+
   /** Returns whether a path names a sample of a public image, and no mount hides that sample. */
   private static boolean isSampleInImage(Matcher sample, Container container) {
     boolean isPublic = container.image().kafkaImageFamily().isApache()
@@ -185,11 +227,12 @@ final class SampleConfig {
 
   /**
    * Returns whether a command may edit a config file: it runs a shell script other than Kafka's
-   * storage and start scripts, or it has an argument that contains "config".
+   * storage and start scripts, or it has an argument that looks like the path of a config file.
    */
   private static boolean mayEditConfig(Command command) {
     return !command.name().matches("kafka-(storage|server-start)(\\.sh)?")
         && (command.name().endsWith(".sh")
-            || command.words().stream().anyMatch(word -> word.text().raw().contains("config")));
+            || command.words().stream()
+                .anyMatch(word -> CONFIG_PATH.matcher(word.text().raw()).find()));
   }
 }

@@ -68,9 +68,7 @@ public record UnreadVariables(Map<String, EnvVariable> byProperty, boolean areWh
     Optional<String> path = pod.propertiesFilePath();
     return path.isPresent()
         && pod.mainLaunch().arguments().stream().allMatch(word -> word.text().isKnown())
-        && !SampleConfig.propertiesAt(
-                path.get(), pod.container(), pod.mainLaunch(), effective.catalogue())
-            .isEmpty();
+        && SampleConfig.isUnchanged(path.get(), pod, effective.catalogue());
   }
 
   private static boolean hasEffectiveValue(

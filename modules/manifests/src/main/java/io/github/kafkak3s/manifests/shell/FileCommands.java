@@ -18,6 +18,7 @@ record FileCommands(RunState run) {
     String to = run.resolvePath(target.raw());
     for (ShellField source : sources) {
       String from = run.resolvePath(source.raw());
+      run.recordRead(from);
       List<String> copied = new ArrayList<>();
       if (!source.isGlob() && run.fileContent(from) != null) {
         boolean into =

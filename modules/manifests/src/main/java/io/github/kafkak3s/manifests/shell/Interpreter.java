@@ -193,7 +193,10 @@ final class Interpreter {
 
   private void executeConditional(Conditional choice) {
     boolean isList = choice.isAndOrList();
+    int fallbacks = isList && choice.otherwise() != null ? 1 : 0;
+    run.fallbackDepth += fallbacks;
     executeCondition(choice.condition(), !isList);
+    run.fallbackDepth -= fallbacks;
     if (run.state == null) {
       return;
     }

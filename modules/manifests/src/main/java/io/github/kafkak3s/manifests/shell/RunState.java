@@ -27,6 +27,7 @@ final class RunState {
   final Map<String, Script> parses;
   final RunBudget budget = new RunBudget();
   final List<Command> commands = new ArrayList<>();
+  final Map<String, ScriptRun.FileRead> requiredFiles = new LinkedHashMap<>();
   final Set<String> executedScripts = new LinkedHashSet<>();
 
   /** The state of the current branch, or null if that branch has exited. */
@@ -45,6 +46,9 @@ final class RunState {
 
   /** The nesting depth of {@code if} and loop conditions. */
   int conditionDepth;
+
+  /** The number of enclosing commands that have an alternative after {@code ||}. */
+  int fallbackDepth;
 
   /**
    * The result that the most recent shell test would have if the Kafka disk were unformatted. This
@@ -211,8 +215,19 @@ final class RunState {
 
   /** Returns the content of a file, or a placeholder for unknown lines. */
   StreamContent fileOrUnknown(String path) {
+    recordRead(path);
     StreamContent content = fileContent(path);
     return content == null ? StreamContent.unknown(currentScriptLine()) : content;
+  }
+
+  /** Records that the current command reads a file, if only the image can provide that file. */
+  void recordRead(String path) {
+    boolean isRequired = state.certain && conditionDepth + fallbackDepth + statusReads == 0;
+    if (isRequired && !state.files.containsKey(path) && !input.files().containsKey(path)) {
+      boolean stops = state.errexit && handledFailures == 0 && subshellDepth == 0;
+      requiredFiles.computeIfAbsent(
+          path, key -> new ScriptRun.FileRead(path, currentScriptLine().location(), stops));
+    }
   }
 
   /** Creates an internal pipe and returns its name. */

@@ -19,6 +19,8 @@ import java.util.SortedMap;
  * @param writtenFiles the files written by the script, by path; an unknown directory is rendered by
  *     {@link ShellText#toString}
  * @param commands the programs invoked, in order
+ * @param requiredFiles the files that the script reads without a fallback, and that are neither
+ *     mounted nor written before
  * @param executedScripts the text of the script, and of the scripts that it runs or sources
  * @param unresolved the unsupported constructs, in order
  * @param mayHaveUnknownVariables whether unsupported code may have set variables that are not in
@@ -31,6 +33,7 @@ public record ScriptRun(
     SortedMap<String, ShellText> environment,
     SortedMap<String, LocatedText> writtenFiles,
     List<Command> commands,
+    List<FileRead> requiredFiles,
     List<String> executedScripts,
     List<Issue> unresolved,
     boolean mayHaveUnknownVariables,
@@ -73,6 +76,13 @@ public record ScriptRun(
    * @param description a description for messages
    */
   public record Issue(SourceLocation location, String description) {}
+
+  /**
+   * A command's access to a file.
+   *
+   * @param stopsScript whether the script is known to exit if the file is missing
+   */
+  public record FileRead(String path, SourceLocation location, boolean stopsScript) {}
 
   public boolean isFullyAnalyzed() {
     return unresolved.isEmpty();

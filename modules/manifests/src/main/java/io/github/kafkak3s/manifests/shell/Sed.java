@@ -41,6 +41,7 @@ record Sed(RunState run, Filters filters) {
     }
     List<Edit> all = new SedScriptParser(script.toString(), extended).parseEdits();
     if (!isFollowed || all == null) {
+      files.forEach(file -> run.recordRead(run.resolvePath(file)));
       return handleUnsupportedScript(
           inPlace ? files : List.of(), script.toString().strip().replace("\n", "; "));
     }

@@ -69,8 +69,8 @@ public final class ConfigFileNotRead implements LintRule {
       finding
           .severity(Severity.ERROR)
           .consequence(
-              "Kafka runs with the sample %s, which is for a single node and keeps the records in /tmp"
-                  .formatted(file))
+              "Kafka runs with the sample %s, which is for a single node and keeps the records in %s"
+                  .formatted(file, node.image().isApache() ? "/tmp" : "its own log directory"))
           .help(
               "start Kafka with %s, without arguments, and remove any call of kafka-storage format. This entrypoint reads the variables and formats the disk"
                   .formatted(node.image().entrypointPrograms().get(0)));

@@ -51,8 +51,11 @@ public final class MissingPath implements LintRule {
         checkMountedFile(node, config.get(), findPathLocation(node, config.get()), reporter);
       }
       if (node.index() == 0) {
+        Optional<ScriptRun.FileRead> read = node.findReadOfRemovedSample();
         if (node.startsWithRemovedSample()) {
           reportRemovedSample(node, config.orElseThrow(), reporter);
+        } else if (read.isPresent()) {
+          reportReadOfRemovedSample(node, read.get(), reporter);
         } else if (config.isPresent()) {
           checkFileExists(node, config.get(), findPathLocation(node, config.get()), reporter);
         }
@@ -181,12 +184,29 @@ public final class MissingPath implements LintRule {
                 : hint);
   }
 
+  private static String describeRemovedSample(KafkaNode node, String path) {
+    return "%s does not exist in the image %s, because Kafka 4.0 removed the directory config/kraft"
+        .formatted(path, node.container().image().text());
+  }
+
+  private static void reportReadOfRemovedSample(
+      KafkaNode node, ScriptRun.FileRead read, Reporter reporter) {
+    boolean isFatal =
+        read.stopsScript() || node.startMethod().configPath().equals(Optional.of(read.path()));
+    reporter
+        .at(read.location(), describeRemovedSample(node, read.path()))
+        .severity(isFatal ? Severity.ERROR : Severity.WARNING)
+        .consequence(
+            isFatal
+                ? "this command fails, and the pod is in CrashLoopBackOff"
+                : "this command fails, so Kafka lacks the settings of the sample or is never started")
+        .help(
+            "mount a complete properties file of your own, and read that file instead. The samples in /opt/kafka/config are not a direct replacement, because they lack controller.quorum.voters");
+  }
+
   private static void reportRemovedSample(KafkaNode node, String path, Reporter reporter) {
     reporter
-        .at(
-            findPathLocation(node, path),
-            "%s does not exist in the image %s, because Kafka 4.0 removed the directory config/kraft"
-                .formatted(path, node.container().image().text()))
+        .at(findPathLocation(node, path), describeRemovedSample(node, path))
         .consequence("Kafka exits with NoSuchFileException, and the pod is in CrashLoopBackOff")
         .help(
             "mount your own properties file, and start Kafka with that file. The samples are now in /opt/kafka/config, but they work only for a single node");
