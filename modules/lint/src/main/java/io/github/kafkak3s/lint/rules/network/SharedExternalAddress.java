@@ -16,9 +16,13 @@ import java.util.Map;
  * specific broker that leads a partition.
  */
 public final class SharedExternalAddress implements ClusterRule {
+  static final String CONSEQUENCE =
+      "a connection can reach either broker, and requests to the wrong broker fail with NOT_LEADER_OR_FOLLOWER";
+
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     Map<String, KafkaNode> first = new HashMap<>();
+    boolean isReported = false;
     for (KafkaNode broker : cluster.brokers()) {
       for (NodeListener listener : broker.listeners()) {
         ListenerAddress advertised = listener.advertisedAddress().orElse(null);
@@ -29,8 +33,13 @@ public final class SharedExternalAddress implements ClusterRule {
         KafkaNode other = first.putIfAbsent(address, broker);
         if (other != null && !other.equals(broker)) {
           report(reporter, other, broker, listener, address);
+          isReported = true;
         }
       }
+    }
+    // In a generated bundle, each broker has its own Service.
+    if (!isReported && !reporter.bundle().context().isGenerated()) {
+      new SharedNodePortCheck(cluster, reporter).check();
     }
   }
 
@@ -43,8 +52,7 @@ public final class SharedExternalAddress implements ClusterRule {
             "%s and %s both advertise %s for the listener %s"
                 .formatted(one.podName(), other.podName(), address, listener.name()))
         .host(listener.advertisedAddress().orElseThrow().host())
-        .consequence(
-            "a connection can reach either broker, and requests to the wrong broker fail with NOT_LEADER_OR_FOLLOWER")
+        .consequence(CONSEQUENCE)
         .help(
             "advertise a different address for each broker. Use the pod's full DNS name for internal "
                 + "clients, and a separate port or host name for external clients");
