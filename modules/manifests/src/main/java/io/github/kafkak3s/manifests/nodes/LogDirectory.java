@@ -33,6 +33,9 @@ public record LogDirectory(
    */
   public static final String UNKNOWN_PATH = "wherever the image keeps it";
 
+  /** Follows the path of a mount if only the image knows the directory on that volume. */
+  static final String UNKNOWN_SUBDIRECTORY = "/…";
+
   private static final Pattern DATA_ENTRY =
       Pattern.compile(".+-[0-9]+|meta\\.properties|.+[-.]checkpoint");
 
@@ -105,6 +108,11 @@ public record LogDirectory(
   public Optional<Quantity> size() {
     return volume.flatMap(
         claim -> Quantity.parse(claim.textAt("spec", "resources", "requests", "storage")));
+  }
+
+  /** Returns whether the directory is assumed to be somewhere on its volume. */
+  public boolean hasUnknownPathInVolume() {
+    return path.endsWith(UNKNOWN_SUBDIRECTORY);
   }
 
   public boolean isVolumeRoot() {

@@ -49,7 +49,7 @@ record LogDirectoryReader(
     String path = LogDirectory.UNKNOWN_PATH;
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
-        path = mount.path() + "/…";
+        path = mount.path() + LogDirectory.UNKNOWN_SUBDIRECTORY;
       }
     }
     return resolveLogDirectory(

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -7,6 +8,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.PodPlacement;
 import io.github.kafkak3s.manifests.ReservedVolume;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.objects.HostDirectory;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashMap;
@@ -66,6 +68,20 @@ public final class SharedClaim implements LintRule {
       Reporter reporter, KafkaNode node, KafkaNode otherNode, SharedDirectory directory) {
     SourceLocation location =
         directory.findVolumeLocation(node).orElse(node.workload().podSpecLocation());
+    if (node.logDirectories().stream().anyMatch(LogDirectory::hasUnknownPathInVolume)) {
+      reporter
+          .at(
+              location,
+              "%s and %s both mount %s, and lint does not know their log directories"
+                  .formatted(otherNode.podName(), node.podName(), directory.displayName()))
+          .severity(Severity.WARNING)
+          .consequence(
+              "if the image uses the same directory in both pods, the second pod exits. Otherwise, the replicas of both pods are lost with that one volume")
+          .help(
+              "check whether the image passes files between the pods through this volume, such as the cluster id. If it does not, give each pod its own PVC with volumeClaimTemplates")
+          .movesData();
+      return;
+    }
     Reporter.FindingBuilder report = reporter
         .at(
             location,
