@@ -6,7 +6,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 
 /**
- * KK7013: reports a PodDisruptionBudget that allows no eviction and so blocks {@code kubectl
+ * KK7013: reports a PodDisruptionBudget that allows too few evictions and so blocks {@code kubectl
  * drain}. This includes the budget that Longhorn keeps for a node with the last replica of a
  * volume.
  */
@@ -30,6 +30,8 @@ public final class BudgetBlocksDrain implements LintRule {
             .consequence("kubectl drain never completes, and node upgrades stop")
             .help((isOne ? "remove the PodDisruptionBudget, or " : "")
                 + disruption.maxUnavailableHelp(1));
+      } else {
+        new PinnedPodDrainCheck(disruption, reporter).check();
       }
     }
   }

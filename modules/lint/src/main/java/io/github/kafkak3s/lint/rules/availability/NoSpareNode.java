@@ -71,6 +71,7 @@ public final class NoSpareNode implements LintRule {
     }
     boolean tooMany = pods > nodes;
     boolean areBound = group.stream().allMatch(node -> isBoundToNode(bundle, node));
+    String sharingWarning = areBound && nodes > 1 ? PinnedPodDrainCheck.SHARING_WARNING : "";
     // If one patch sets the affinity of the whole group, baselines identify its last workload.
     reporter
         .at(
@@ -95,6 +96,7 @@ public final class NoSpareNode implements LintRule {
                     + (bundle.context().isGenerated()
                         ? "set spread: preferred on these pools"
                         : "make the anti-affinity preferred instead of required")
+                    + sharingWarning
                 : areBound
                     ? "no change is needed, because node-local volumes keep the pods on their nodes anyway"
                     : "add a spare Kubernetes node");
@@ -105,7 +107,7 @@ public final class NoSpareNode implements LintRule {
   }
 
   /** Counts the Kubernetes nodes that can run pods of at least one workload in the group. */
-  private static long countEligibleNodes(List<KafkaNode> group, List<KubernetesNode> all) {
+  static long countEligibleNodes(List<KafkaNode> group, List<KubernetesNode> all) {
     return all.stream()
         .filter(node -> group.stream()
             .map(KafkaNode::workload)
@@ -146,7 +148,7 @@ public final class NoSpareNode implements LintRule {
    * Returns whether a node-local volume pins a pod to its node. The default storage class is
    * assumed to be local-path.
    */
-  private static boolean isBoundToNode(ManifestModel bundle, KafkaNode node) {
+  static boolean isBoundToNode(ManifestModel bundle, KafkaNode node) {
     return node.logDirectories().stream()
         .filter(LogDirectory::isOnPersistentVolume)
         .anyMatch(directory -> bundle.storageClass(directory.storageClass()).pinsPodToNode());

@@ -68,7 +68,8 @@ record ReservedVolumeCheck(Reporter reporter) {
             .help("declare the volume on another node. To let the pods share a node instead, "
                 + (reporter.bundle().context().isGenerated()
                     ? "set spread: preferred on the pool"
-                    : "make the anti-affinity preferred")));
+                    : "make the anti-affinity preferred")
+                + PinnedPodDrainCheck.SHARING_WARNING));
   }
 
   private Reporter.FindingBuilder report(ReservedVolume volume, String problem) {
