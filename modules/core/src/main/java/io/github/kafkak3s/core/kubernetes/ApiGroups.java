@@ -4,6 +4,9 @@ import java.util.Set;
 
 /** Classifies API groups by who provides them: Kubernetes, K3s or an add-on. */
 public final class ApiGroups {
+  /** The group in the {@code apiVersion} of kafka.yaml, which no API server serves. */
+  public static final String KAFKA_YAML = "kafka-k3s";
+
   private static final Set<String> BUILT_IN_GROUPS =
       Set.of("", "apps", "autoscaling", "batch", "policy");
 

@@ -16,16 +16,13 @@ final class ToolConfigDetector {
   private static final Set<String> STANDARD_FIELDS =
       Set.of("apiVersion", "kind", "metadata", "spec", "status", "data");
 
-  /** The API group of kafka.yaml, which is reported separately when found among manifests. */
-  private static final String KAFKA_YAML_API_GROUP = "kafka-k3s";
-
   private ToolConfigDetector() {}
 
   /** Returns whether an object is a tool's configuration file and not a Kubernetes resource. */
   static boolean isToolConfig(K8sObject object) {
     String version = object.node().textAt("apiVersion");
     if (ApiFields.instance().findSchema(version, object.kind()).isPresent()
-        || object.group().equals(KAFKA_YAML_API_GROUP)
+        || object.group().equals(ApiGroups.KAFKA_YAML)
         || isOfKafkaOperator(object)) {
       return false;
     }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -8,12 +9,15 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.lint.RulePages;
+import io.github.kafkak3s.manifests.files.ManifestReader;
 import io.github.kafkak3s.operations.git.GitCheckout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -22,6 +26,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Argo CD and Flux objects that are filled in for a repository. */
 class GitOpsPageTest {
@@ -122,5 +128,21 @@ class GitOpsPageTest {
       String withUnknownField = document.replace("\nspec:\n", "\nspec:\n  unknown: 1\n");
       assertEquals(1, schema.validate(withUnknownField, InputFormat.YAML).size(), withUnknownField);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"every-field", "volumes"})
+  void listsClusterScopedKindsForAppProject(String bundle) throws IOException {
+    List<String> rows =
+        ManifestReader.readBundles(GoldenBundles.compileToDirectory(bundle), "", new Findings())
+            .stream()
+            .flatMap(set -> set.objects().stream())
+            .filter(object -> object.namespace().isEmpty())
+            .map(object -> "| `%s` | `%s` |"
+                .formatted(object.group().isEmpty() ? "\"\"" : object.group(), object.kind()))
+            .toList();
+
+    assertFalse(rows.isEmpty());
+    assertEquals(List.of(), rows.stream().filter(row -> !PAGE.contains(row)).toList());
   }
 }

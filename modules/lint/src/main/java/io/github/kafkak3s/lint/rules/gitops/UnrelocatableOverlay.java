@@ -15,6 +15,7 @@ import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.start.Placeholders;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,8 +27,37 @@ import java.util.stream.Stream;
  * listeners, voters and node ids inside those objects.
  */
 public final class UnrelocatableOverlay implements LintRule {
-  private static final Set<String> TRANSFORMER_FIELDS =
-      Set.of("namespace", "namePrefix", "nameSuffix", "replicas", "commonLabels", "images");
+  /** The effect of a Kustomize field on generated manifests, and the safe alternative. */
+  private record Effect(String consequence, String alternative) {}
+
+  private static final Effect RENAMES = new Effect(
+      "Kustomize does not update the advertised listeners and the voters to match. The brokers cannot connect to each other, or they connect to another cluster",
+      "make this change in kafka.yaml instead, for example under environments");
+  private static final String LABEL_FIELDS =
+      "set metadata.labels in kafka.yaml instead, and podLabels in a node pool for its pods";
+  private static final Effect CHANGES_SELECTORS = new Effect(
+      "Kustomize also adds the labels to selectors. The selector of a StatefulSet is immutable, so the API server rejects the change for a running cluster",
+      LABEL_FIELDS);
+  private static final Effect CHANGES_TEMPLATES = new Effect(
+      "Kustomize also adds the labels to the pod templates. That restarts every Kafka pod, and the plan does not show it",
+      LABEL_FIELDS);
+  private static final Map<String, Effect> EFFECT_BY_FIELD = Map.of(
+      "namespace",
+      RENAMES,
+      "namePrefix",
+      RENAMES,
+      "nameSuffix",
+      RENAMES,
+      "commonLabels",
+      CHANGES_SELECTORS,
+      "replicas",
+      new Effect(
+          "an added pod has no properties file and does not start. A removed pod takes its replicas and its vote with it",
+          "set replicas of the node pool in kafka.yaml instead"),
+      "images",
+      new Effect(
+          "the pods may run a Kafka release for which the configuration and the upgrade were not checked",
+          "set version or image in kafka.yaml instead"));
   private static final Set<String> RENAMING_FIELDS = Set.of("namePrefix", "nameSuffix");
 
   /** Matches a cluster DNS name. Group 1 is its namespace. */
@@ -42,13 +72,14 @@ public final class UnrelocatableOverlay implements LintRule {
       checkNamespace(deployer, isGenerated, reporter);
       for (YamlMap.Entry entry : deployer.overrides().values()) {
         if (isGenerated
-            && TRANSFORMER_FIELDS.contains(entry.name())
+            && EFFECT_BY_FIELD.containsKey(entry.name())
             && !entry.name().equals("namespace")) {
           report(
                   deployer.object(),
                   entry.keyLocation(),
                   deployer.object().quotedName(),
                   entry.name(),
+                  EFFECT_BY_FIELD.get(entry.name()),
                   reporter)
               .impact(RENAMING_FIELDS.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
         }
@@ -132,18 +163,25 @@ public final class UnrelocatableOverlay implements LintRule {
   private static void checkKustomizations(ManifestModel bundle, Reporter reporter) {
     for (K8sObject kustomization : bundle.set().kustomizations()) {
       for (YamlMap.Entry entry : kustomization.node().entries()) {
-        if (TRANSFORMER_FIELDS.contains(entry.name())) {
-          report(kustomization, entry.keyLocation(), "the kustomization", entry.name(), reporter);
+        if (EFFECT_BY_FIELD.containsKey(entry.name())) {
+          report(
+              kustomization,
+              entry.keyLocation(),
+              "the kustomization",
+              entry.name(),
+              EFFECT_BY_FIELD.get(entry.name()),
+              reporter);
         }
       }
       for (YamlNode labels : kustomization.node().itemsAt("labels")) {
-        if (labels.textAt("includeSelectors").equals("true")
-            || labels.textAt("includeTemplates").equals("true")) {
+        boolean inSelectors = labels.textAt("includeSelectors").equals("true");
+        if (inSelectors || labels.textAt("includeTemplates").equals("true")) {
           report(
               kustomization,
               labels.location(),
               "the kustomization",
               "labels in selectors or templates",
+              inSelectors ? CHANGES_SELECTORS : CHANGES_TEMPLATES,
               reporter);
         }
       }
@@ -151,16 +189,19 @@ public final class UnrelocatableOverlay implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      K8sObject object, SourceLocation location, String subject, String field, Reporter reporter) {
+      K8sObject object,
+      SourceLocation location,
+      String subject,
+      String field,
+      Effect effect,
+      Reporter reporter) {
     return reporter
         .at(
             object,
             location,
             "%s modifies manifests that are generated from kafka.yaml, by changing %s"
                 .formatted(subject, field))
-        .consequence(
-            "Kustomize does not update the advertised listeners, voters, node ids or configuration checksum to match. The brokers cannot connect to each other, or they connect to another cluster")
-        .help(
-            "make this change in kafka.yaml instead, for example under environments. Then run mvn kafka-k3s:generate");
+        .consequence(effect.consequence())
+        .help(effect.alternative() + ". Then run mvn kafka-k3s:generate");
   }
 }

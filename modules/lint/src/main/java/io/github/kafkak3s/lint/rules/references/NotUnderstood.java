@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.references;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -86,6 +87,10 @@ public final class NotUnderstood implements LintRule {
    */
   private static void reportCustomResources(
       String group, Map<String, K8sObject> kinds, Reporter reporter) {
+    if (group.equals(ApiGroups.KAFKA_YAML)) {
+      reportKafkaYaml(kinds.values().iterator().next(), reporter);
+      return;
+    }
     if (group.equals(StrimziCluster.API_GROUP) && StrimziCoverage.appliesTo(reporter.bundle())) {
       StrimziCoverage.report(kinds.values().iterator().next(), reporter);
       return;
@@ -104,6 +109,21 @@ public final class NotUnderstood implements LintRule {
           .consequence(
               "lint does not check this Kafka cluster at all, because an operator creates its pods")
           .help("run the lint goal on the objects that the operator has created");
+    }
+  }
+
+  private static void reportKafkaYaml(K8sObject file, Reporter reporter) {
+    Reporter.FindingBuilder finding = reporter
+        .at(file.location(), "this file is the input of the generate goal, not a manifest")
+        .consequence(
+            "with the manifests parameter, lint checks only the files that are already generated")
+        .help("to check this file, run the lint goal without the manifests parameter");
+    if (reporter.bundle().set().isReadByKustomize(file.file())) {
+      finding
+          .severity(Severity.WARNING)
+          .consequence(
+              "the kustomization applies this file, which fails with \"no matches for kind\"")
+          .help("list the generated directory in the kustomization instead");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis;
 
+import io.github.kafkak3s.operations.status.advice.AddOnAdvice;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -21,6 +22,7 @@ final class ClusterMessages {
             advice.restoreLostCluster(),
             "if Kafka runs in another Kubernetes cluster, select its kubectl context"
                 + " with -Dkafka-k3s.context=<name>",
-            advice.deploy());
+            advice.deploy(),
+            AddOnAdvice.forMissing(context.committed().bundle().set().objects().stream()));
   }
 }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.diagnosis.rollout;
 
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.operations.status.advice.AddOnAdvice;
 import io.github.kafkak3s.operations.status.advice.RetentionRisk;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.FieldDifference;
@@ -136,6 +137,8 @@ public record DriftProblems(StatusContext context, ManifestDrift differences) {
       return Optional.empty();
     }
     return Optional.of(withDifferences(describeDrift(remaining), remaining)
+        .withMoreHelp(AddOnAdvice.forMissing(context.committed().bundle().set().objects().stream()
+            .filter(object -> remaining.contains(FieldDifference.ofMissingObject(object)))))
         .withMoreHelp(removalAdvice(remaining)));
   }
 
