@@ -58,6 +58,8 @@ class StrimziRulesTest {
   @CsvSource(delimiter = '|', textBlock = """
       replicas: 3 | ''
       partitions: 3 | ''
+      config: {max.message.bytes: 104857600} | ''
+      config: {max.message.bytes: 209715200} | KK3017 WARNING topic.yaml
       replicas: 2, config: {min.insync.replicas: 1} | ''
       replicas: 2, config: {min.insync.replicas: "${ISR}"} | ''
       replicas: "${RF}", config: {min.insync.replicas: 3} | ''
@@ -291,5 +293,19 @@ class StrimziRulesTest {
     assertEquals("", tree.findings(ALL_BUT_COVERAGE));
     assertTrue(tree.lint().findings().stream()
         .anyMatch(each -> each.message().equals("lint cannot count the nodes of Kafka \"shop\"")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"null", "~", ""})
+  void treatsNullZooKeeperAsAbsent(String value) throws IOException {
+    tree.write(
+        "kafka.yaml",
+        POOL,
+        resource(
+            "Kafka",
+            "shop",
+            "zookeeper: %1$s, kafka: {version: 4.1.1, replicas: %1$s}".formatted(value)));
+
+    assertEquals("KK3503 ERROR kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
   }
 }

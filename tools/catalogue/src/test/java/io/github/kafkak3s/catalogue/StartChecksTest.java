@@ -65,7 +65,8 @@ class StartChecksTest {
         options.put(option.name(), text);
         boolean accepts = kafkaAccepts(options);
         refused += accepts ? 0 : 1;
-        if (accepts != StartupConfigChecks.findFailures(name -> numericValueOf(options, name), options::containsKey)
+        if (accepts != StartupConfigChecks.findFailures(
+                catalogue.release(), name -> numericValueOf(options, name), options::containsKey)
             .isEmpty()) {
           wrong.add(option.name() + "=" + text + (accepts ? " is accepted" : " is refused"));
         }
@@ -86,7 +87,8 @@ class StartChecksTest {
           for (String bound : List.of("", "min.", "max.")) {
             options.put(group + bound + name, value);
           }
-          boolean passes = StartupConfigChecks.findFailures(each -> numericValueOf(options, each), options::containsKey)
+          boolean passes = StartupConfigChecks.findFailures(
+                  catalogue.release(), each -> numericValueOf(options, each), options::containsKey)
               .isEmpty();
           if (passes != kafkaAccepts(options)) {
             wrong.add(group + name + "=" + value);

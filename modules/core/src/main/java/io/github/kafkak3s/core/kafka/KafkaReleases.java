@@ -58,6 +58,8 @@ public final class KafkaReleases {
     KRAFT_ONLY("4.0"),
     /** Kafka rejects requests from clients older than 2.1 (KIP-896). */
     NO_OLD_CLIENTS("4.0"),
+    /** A group's heartbeat interval must be shorter than its session timeout. */
+    CHECKS_GROUP_HEARTBEAT("4.0"),
     /** Kafka uses log4j 2. */
     LOG4J2("4.0"),
     /** The {@code share.coordinator.*} properties exist. */

@@ -57,10 +57,12 @@ public final class StartupConfigChecks {
    * @param isExplicit tests whether a property is set explicitly
    */
   public static List<FailedCheck> findFailures(
-      Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
+      KafkaRelease release, Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
     StartupConfigChecks checks = new StartupConfigChecks(values, isExplicit);
     ORDER_CONSTRAINTS.forEach(checks::checkOrder);
-    GROUP_PREFIXES.forEach(checks::checkHeartbeatInterval);
+    if (release.isAtLeast(KafkaReleases.Threshold.CHECKS_GROUP_HEARTBEAT)) {
+      GROUP_PREFIXES.forEach(checks::checkHeartbeatInterval);
+    }
     checks.checkRemainingConstraints();
     return checks.rejections;
   }
@@ -129,8 +131,7 @@ public final class StartupConfigChecks {
     }
     String connections = "max.connections.per.ip";
     if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {
-      recordFailureIfExplicit(
-          "list the allowed hosts in max.connections.per.ip.overrides", connections);
+      recordFailureIfExplicit("remove this setting, or write at least 100", connections);
     }
     // The log cleaner threads share the buffer equally, and each needs more than 1 MiB.
     String buffer = "log.cleaner.dedupe.buffer.size";

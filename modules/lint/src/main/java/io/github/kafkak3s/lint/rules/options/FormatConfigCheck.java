@@ -36,7 +36,9 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
           .ifPresent(known -> checkValue(setting, known));
     }
     for (StartupConfigChecks.FailedCheck rejection : StartupConfigChecks.findFailures(
-        options::longValue, option -> options.findExplicit(option).isPresent())) {
+        options.catalogue().release(),
+        options::longValue,
+        option -> options.findExplicit(option).isPresent())) {
       NodeProperty setting = options.findFirstExplicit(rejection.options()).orElseThrow();
       report(setting.keyLocation(), String.join(" and ", rejection.options()), rejection.help());
     }

@@ -4,15 +4,56 @@ import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
 
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.List;
 
 /**
- * KK3017: reports a {@code message.max.bytes} that exceeds the maximum size of a request or fetch.
+ * KK3017: reports a broker's or a topic's record limit that exceeds the maximum size of a request
+ * or fetch.
  */
 public final class SizeChain implements NodeRule {
   private static final String MESSAGE_MAX_BYTES = "message.max.bytes";
+  private static final String TOPIC_MAX_BYTES = "max.message.bytes";
+  private static final String REQUEST_MAX_BYTES = "socket.request.max.bytes";
+  private static final String CLOSES_CONNECTION =
+      "if a producer sends a message that is larger than socket.request.max.bytes, the broker closes the connection (InvalidReceiveException)";
+
+  @Override
+  public void check(ManifestModel bundle, Reporter reporter) {
+    NodeRule.super.check(bundle, reporter);
+    CreatedTopic.findAll(bundle).forEach(created -> checkTopic(created, reporter));
+  }
+
+  private static void checkTopic(CreatedTopic created, Reporter reporter) {
+    DeclaredTopic topic = created.topic();
+    topic
+        .longValue(TOPIC_MAX_BYTES)
+        .ifPresent(
+            size -> created.brokerConfigs().stream()
+                .flatMap(config -> config.longValue(REQUEST_MAX_BYTES).stream())
+                .filter(limit -> limit < size)
+                .min(Long::compare)
+                .ifPresent(
+                    limit -> reporter
+                        .at(
+                            topic.object(),
+                            topic.location(),
+                            "%s of %s is %s, but %s is only %s"
+                                .formatted(
+                                    TOPIC_MAX_BYTES,
+                                    created.replication().name(),
+                                    size,
+                                    REQUEST_MAX_BYTES,
+                                    limit))
+                        .about(TOPIC_MAX_BYTES)
+                        .consequence(CLOSES_CONNECTION)
+                        .help(
+                            "lower the topic's max.message.bytes, or raise socket.request.max.bytes above it. Larger requests also need a larger heap (KK7025)")));
+  }
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -20,11 +61,10 @@ public final class SizeChain implements NodeRule {
       return;
     }
     KafkaNodeConfig options = node.declaredConfig();
-    if (isBelowMaxMessageSize("socket.request.max.bytes", options)) {
-      report(reporter, options, "socket.request.max.bytes")
+    if (isBelowMaxMessageSize(REQUEST_MAX_BYTES, options)) {
+      report(reporter, options, REQUEST_MAX_BYTES)
           .markLatent()
-          .consequence(
-              "if a producer sends a message that is larger than socket.request.max.bytes, the broker closes the connection (InvalidReceiveException)")
+          .consequence(CLOSES_CONNECTION)
           .help(
               "lower message.max.bytes, or raise socket.request.max.bytes above it. Larger requests also need a larger heap (KK7025)");
     } else if (isBelowMaxMessageSize("replica.fetch.max.bytes", options)) {

@@ -11,6 +11,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.TopicCreateCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
@@ -20,36 +21,53 @@ import java.util.Optional;
 /**
  * A topic that the provisioner, a script or Strimzi's Topic Operator creates, together with the
  * facts about its cluster. Rules use this class so that they treat all three alike.
+ *
+ * @param brokerConfigs the configurations of the brokers; empty if the cluster is unknown
  */
-public record CreatedTopic(DeclaredTopic topic, Creator creator, TopicReplication replication) {
+public record CreatedTopic(
+    DeclaredTopic topic,
+    Creator creator,
+    TopicReplication replication,
+    List<KafkaNodeConfig> brokerConfigs) {
   /** The program that creates a topic. */
   public enum Creator {
-    PROVISIONER("replicationFactor", "the topic's config"),
-    SCRIPT("--replication-factor", "a --config option"),
-    TOPIC_OPERATOR("spec.replicas", "spec.config of the topic");
+    PROVISIONER("replicationFactor", "set min.insync.replicas to %s in the topic's config"),
+    SCRIPT("--replication-factor", "create the topic with --config min.insync.replicas=%s"),
+    TOPIC_OPERATOR("spec.replicas", "set min.insync.replicas to %s in spec.config of the topic");
 
     private final String factorField;
-    private final String configField;
+    private final String minIsrHelp;
 
-    Creator(String factorField, String configField) {
+    Creator(String factorField, String minIsrHelp) {
       this.factorField = factorField;
-      this.configField = configField;
+      this.minIsrHelp = minIsrHelp;
     }
   }
 
   /** The known facts about the cluster in which a topic is created. */
-  private record Target(Optional<ReplicaSettings> defaults, int brokers, boolean hasAllBrokers) {
-    static final Target UNKNOWN = new Target(Optional.empty(), 0, false);
+  private record Target(
+      Optional<ReplicaSettings> defaults,
+      int brokers,
+      boolean hasAllBrokers,
+      List<KafkaNodeConfig> configs) {
+    static final Target UNKNOWN = new Target(Optional.empty(), 0, false, List.of());
 
     static Target of(KafkaCluster cluster) {
       int brokers = cluster.brokers().isEmpty() ? 0 : cluster.maxBrokers().orElse(0);
-      return new Target(commonDefaults(cluster), brokers, brokers > 0);
+      return new Target(
+          commonDefaults(cluster),
+          brokers,
+          brokers > 0,
+          cluster.brokers().stream().map(KafkaNode::declaredConfig).toList());
     }
 
     static Target of(StrimziModel cluster) {
       int brokers = cluster.count(Role.BROKER);
       return new Target(
-          defaultsOf(cluster.config()), brokers, brokers > 0 && cluster.hasAllPools());
+          defaultsOf(cluster.config()),
+          brokers,
+          brokers > 0 && cluster.hasAllPools(),
+          List.of(cluster.config()));
     }
 
     CreatedTopic with(DeclaredTopic topic, Creator creator) {
@@ -60,7 +78,8 @@ public record CreatedTopic(DeclaredTopic topic, Creator creator, TopicReplicatio
           topic,
           creator,
           new TopicReplication(
-              name, topic.replicationFactor(), topic.minIsr(), defaults, brokers, hasAllBrokers));
+              name, topic.replicationFactor(), topic.minIsr(), defaults, brokers, hasAllBrokers),
+          configs);
     }
   }
 
@@ -76,7 +95,8 @@ public record CreatedTopic(DeclaredTopic topic, Creator creator, TopicReplicatio
       if (hasOneCluster && call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
         target = Target.UNKNOWN;
       } else if (call.mayOverrideReplicationDefaults()) {
-        target = new Target(Optional.empty(), local.brokers(), local.hasAllBrokers());
+        target =
+            new Target(Optional.empty(), local.brokers(), local.hasAllBrokers(), local.configs());
       }
       topics.add(target.with(call.topic(), Creator.SCRIPT));
     }
@@ -133,6 +153,6 @@ public record CreatedTopic(DeclaredTopic topic, Creator creator, TopicReplicatio
   }
 
   String minIsrHelp(long minIsr) {
-    return "set min.insync.replicas to %s in %s".formatted(minIsr, creator.configField);
+    return creator.minIsrHelp.formatted(minIsr);
   }
 }

@@ -362,6 +362,21 @@ public class StartAllReleasesTest {
     }
   }
 
+  @Reproduces("KK3020")
+  void connectionLimitOfZeroAlsoRefusesBrokers(String release) throws Exception {
+    try (BareNodes nodes = BareNodes.of(release)) {
+      PropertiesLines config = BareNodes.withShortRegistrationTimeout(validConfig(nodes))
+          .with("max.connections.per.ip", "0")
+          .with("max.connections.per.ip.overrides", "192.0.2.1:100");
+      BareNode.ProcessResult ended =
+          nodes.createNode(0, config).format().start().awaitExit();
+
+      assertTrue(
+          ended.failedWith("unable to register with the controller quorum"), ended::toString);
+      assertTrue(ended.output().contains("Rejected connection from"), ended::toString);
+    }
+  }
+
   @Reproduces("KK2102")
   void controllerMustBeAVoter(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
