@@ -50,6 +50,7 @@ final class EditableObject {
     if (tree instanceof Map<?, ?> map) {
       Map<String, Object> copy = new LinkedHashMap<>();
       map.forEach((key, value) -> copy.put((String) key, mutableCopy(value)));
+      copy.values().removeIf(value -> value == null); // As the API server does.
       return copy;
     }
     return tree instanceof List<?> list

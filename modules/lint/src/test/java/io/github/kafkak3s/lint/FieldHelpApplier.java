@@ -23,6 +23,9 @@ final class FieldHelpApplier {
   private static final String CLAUSE_END_REGEX =
       "(?=$|[.;:] |,? or |, (?:and|which|because) | once | when | if | in the | instead | from | \\(\\d)";
 
+  private static final Pattern FURTHER_STEP =
+      Pattern.compile("\\. Set (\\w+): (\\w+)(?: in the Service \"([\\w-]+)\")?");
+
   /** Edits the object that contains a finding. Returns false if the edit does not apply. */
   private interface Edit {
     boolean edit(EditableObject object, MatchResult help);
@@ -96,8 +99,11 @@ final class FieldHelpApplier {
     });
     EDITS.put(
         "^use a startupProbe on the same port with periodSeconds (\\d+) and failureThreshold"
-            + " (\\d+)$",
+            + " (\\d+)",
         FieldHelpApplier::addStartupProbe);
+    EDITS.put(
+        "^add a readinessProbe with tcpSocket on the (\\w+)'s port(?:, and set minReadySeconds: (\\d+))?",
+        FieldHelpApplier::addReadinessProbe);
     EDITS.put("^add podAntiAffinity", FieldHelpApplier::addAntiAffinity);
     EDITS.put(
         "^add one PodDisruptionBudget with maxUnavailable: 1",
@@ -132,6 +138,7 @@ final class FieldHelpApplier {
       if (help.find()) {
         EditableObject object = new EditableObject(text, finding.location());
         if (!object.object().isEmpty() && each.getValue().edit(object, help.toMatchResult())) {
+          applyFurtherSteps(object, finding.help());
           Map<String, String> edited = new TreeMap<>(texts);
           edited.put(finding.location().file(), object.text());
           return Optional.of(edited);
@@ -139,6 +146,26 @@ final class FieldHelpApplier {
       }
     }
     return Optional.empty();
+  }
+
+  /** Applies the sentences of a help text that set a further field. */
+  private static void applyFurtherSteps(EditableObject object, String help) {
+    FURTHER_STEP.matcher(help).results().forEach(step -> {
+      Map<String, Object> target =
+          step.group(3) == null ? object.object() : object.findObject("Service", step.group(3));
+      getOrCreateNestedMap(target, "spec").put(step.group(1), parseValue(step.group(2)));
+    });
+  }
+
+  private static boolean addReadinessProbe(EditableObject object, MatchResult help) {
+    int port = help.group(1).equals("broker") ? 9092 : 9093;
+    getOrCreateNestedMap(object.containers().get(0), "readinessProbe", "tcpSocket")
+        .put("port", port);
+    if (help.group(2) != null) {
+      getOrCreateNestedMap(object.object(), "spec")
+          .put("minReadySeconds", parseValue(help.group(2)));
+    }
+    return true;
   }
 
   @SuppressWarnings("unchecked")

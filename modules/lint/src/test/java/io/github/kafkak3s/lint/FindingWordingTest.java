@@ -28,6 +28,13 @@ class FindingWordingTest {
       KK2101 | bad-deployment-of-brokers | only one of the pods can register
       KK3503 | bad-short-name-alone | set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3
       KK3503 | bad-short-name-before-the-usual-one | set KAFKA_DEFAULT_REPLICATION_FACTOR=3
+      KK3501 | bad-topic-with-the-replicas-of-the-brokers | --config min.insync.replicas=2
+      KK7003 | bad-own-image | in the Service "kafka". Set podManagementPolicy: Parallel
+      KK7003 | bad-dynamic-quorum | in the Service "kafka". Set podManagementPolicy: Parallel
+      KK9015 | bad-common-labels | selector of a StatefulSet is immutable
+      KK9015 | bad-labels | set metadata.labels in kafka.yaml
+      KK9015 | bad-labels-in-templates | restarts every Kafka pod
+      KK9015 | bad-argo-cd-replicas | set replicas of the node pool
       KK1002 | bad-misspelt-volume | mount "data" instead
       KK5017 | bad-port-of-kafka-behind-traefik | advertise kafka.example.com:443
       KK6002 | bad-limit-of-a-topic | set retention.bytes=2576351232 and segment.bytes=858783744

@@ -42,7 +42,9 @@ final class HelpApplier {
       editForHelpPattern("^remove the flag", HelpApplier::removeVoterFlag),
       editForHelpPattern(
           "^add --ignore-formatted to the command$", HelpApplier::addIgnoreFormattedFlag),
-      editForHelpPattern("^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)$", HelpApplier::setProperties));
+      editForHelpPattern(
+          "^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)(?:$|, or add brokers)",
+          HelpApplier::setProperties));
 
   private HelpApplier() {}
 

@@ -42,10 +42,12 @@ public final class ReadinessAnalyzer {
    * become ready without a quorum.
    */
   public static Optional<Service> findServiceCausingDeadlock(KafkaNode node, ClusterDns dns) {
-    if (node.voters().isEmpty() || findProbeThatNeedsQuorum(node).isEmpty()) {
-      return Optional.empty();
-    }
-    for (Voter voter : node.voters().get().voters()) {
+    return findProbeThatNeedsQuorum(node).flatMap(probe -> findServiceHidingVoters(node, dns));
+  }
+
+  /** Returns a Service of the pod through which a voter is reachable only once it is ready. */
+  public static Optional<Service> findServiceHidingVoters(KafkaNode node, ClusterDns dns) {
+    for (Voter voter : node.voterList()) {
       ResolvedHost host = dns.resolve(voter.host(), node.pod());
       Optional<Service> service = host.service()
           .filter(each -> !each.publishesNotReadyAddresses() && node.isSelectedBy(each));
@@ -54,6 +56,17 @@ public final class ReadinessAnalyzer {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns whether a static quorum has no majority with only the first pod of a workload.
+   *
+   * @param nodes the Kafka nodes of that workload
+   */
+  public static boolean needsLaterPodsForQuorum(List<KafkaNode> nodes) {
+    int voters = nodes.get(0).voterList().size();
+    long own = nodes.stream().filter(KafkaNode::isController).count();
+    return own > 1 && own <= voters && voters - own + 1 <= voters / 2;
   }
 
   private static boolean usesBrokerPort(KafkaNode node, Probe probe) {

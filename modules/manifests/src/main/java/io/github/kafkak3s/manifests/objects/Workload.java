@@ -294,4 +294,11 @@ public record Workload(
   public String quotedName() {
     return object.quotedName();
   }
+
+  /** Returns whether Kubernetes creates a further pod only once the previous pod is ready. */
+  public boolean startsPodsInOrder() {
+    return object.hasKind("StatefulSet")
+        && replicas > 1
+        && object.node().textAt("spec", "podManagementPolicy").matches("|OrderedReady");
+  }
 }

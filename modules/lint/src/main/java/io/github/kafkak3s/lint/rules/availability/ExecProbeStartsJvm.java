@@ -88,7 +88,9 @@ public final class ExecProbeStartsJvm implements TemplateRule {
                     + (node.workload().replicas() > 1
                         ? ". Its load then moves to the other brokers"
                         : ""))
-        .help("use a tcpSocket probe on the port of the broker's listener");
+        .help("use a tcpSocket probe on the port of the %s's listener"
+                .formatted(node.isDedicatedController() ? "controller" : "broker")
+            + new ProbePrerequisites(node, reporter.bundle()).helpFor(probe));
     if (isTooShort) {
       report.markLatent();
     }

@@ -49,7 +49,8 @@ public final class LivenessKillsStart implements TemplateRule {
     long budget = first.get().secondsUntilFailureThreshold()
         + early.map(probe -> probe.numericField("initialDelaySeconds")).orElse(0);
     String help = probeSettingsHelp(
-        first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
+            first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)))
+        + (startup.isPresent() ? "" : new ProbePrerequisites(node, reporter.bundle()).help());
     // Skip a single combined broker and controller, because it does not wait for other quorum
     // voters.
     if (timeout.isPresent()

@@ -109,7 +109,8 @@ public final class ProbeOnWrongPort implements NodeRule {
     String fault = "connects to %s, but Kafka listens on %s"
         .formatted(probedAddress, OpenPorts.describeListenerPorts(node));
     report(node, probe, location, fault, reporter)
-        .help("change the probe's port to a port that Kafka listens on");
+        .help("change the probe's port to a port that Kafka listens on"
+            + new ProbePrerequisites(node, reporter.bundle()).helpFor(probe));
   }
 
   private static Reporter.FindingBuilder report(
@@ -132,9 +133,8 @@ public final class ProbeOnWrongPort implements NodeRule {
    * creates the others.
    */
   public static Impact impactOfFailingProbe(Workload workload, String probe) {
-    boolean waits = workload.object().hasKind("StatefulSet")
-        && workload.replicas() > 1
-        && !workload.object().node().textAt("spec", "podManagementPolicy").equals("Parallel");
-    return probe.equals("readinessProbe") && !waits ? Impact.NEVER_READY : Impact.CANNOT_RUN;
+    return probe.equals("readinessProbe") && !workload.startsPodsInOrder()
+        ? Impact.NEVER_READY
+        : Impact.CANNOT_RUN;
   }
 }

@@ -20,6 +20,8 @@ public final class ShallowReadiness implements TemplateRule {
     Optional<Probe> readiness = Probe.of(node.container(), "readinessProbe");
     boolean isAlone =
         reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingleNode).isPresent();
+    String addProbe = "add a readinessProbe with tcpSocket on the %s's port"
+        .formatted(node.isDedicatedController() ? "controller" : "broker");
     if (isAlone) {
       if (readiness.isEmpty()) {
         reporter
@@ -27,7 +29,7 @@ public final class ShallowReadiness implements TemplateRule {
                 node.workload().locationOfPodSpecField("containers"),
                 "the pods of " + object.quotedName() + " have no readiness probe")
             .consequence("Services route clients to a broker that is still starting")
-            .help("add a readinessProbe with tcpSocket on the broker's port");
+            .help(addProbe + new ProbePrerequisites(node, reporter.bundle()).help());
       }
     } else if (readiness.isEmpty()) {
       report(
@@ -35,9 +37,9 @@ public final class ShallowReadiness implements TemplateRule {
           node.workload().locationOfPodSpecField("containers"),
           node,
           "have no readiness probe",
-          "add a readinessProbe with tcpSocket on the %s's port, and set minReadySeconds: 30"
-              .formatted(node.isDedicatedController() ? "controller" : "broker"));
-    } else if (!readiness.get().isExec() && object.node().at("spec", "minReadySeconds") == null) {
+          addProbe + ", and set minReadySeconds: 30"
+              + new ProbePrerequisites(node, reporter.bundle()).help());
+    } else if (!readiness.get().isExec() && !object.node().has("spec", "minReadySeconds")) {
       report(
           reporter,
           readiness.get().location(),

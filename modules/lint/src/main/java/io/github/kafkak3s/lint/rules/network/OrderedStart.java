@@ -19,21 +19,11 @@ public final class OrderedStart implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     K8sObject object = node.workload().object();
     Optional<Probe> probe = ReadinessAnalyzer.findProbeThatNeedsQuorum(node);
-    String policy = object.node().textAt("spec", POD_MANAGEMENT_POLICY_FIELD);
-    boolean isOrdered = policy.isEmpty() || policy.equals("OrderedReady");
-    if (!object.hasKind("StatefulSet")
-        || !isOrdered
-        || probe.isEmpty()
-        || node.voters().isEmpty()) {
-      return;
-    }
-    int voters = node.voters().get().voters().size();
-    int own = (int) reporter.bundle().nodesOf(node.workload()).stream()
-        .filter(KafkaNode::isController)
-        .count();
-    int alone = voters - own + 1;
-    int majority = voters / 2 + 1;
-    if (own > 1 && own <= voters && alone < majority) {
+    if (probe.isPresent()
+        && node.workload().startsPodsInOrder()
+        && ReadinessAnalyzer.needsLaterPodsForQuorum(reporter.bundle().nodesOf(node.workload()))) {
+      int voters = node.voterList().size();
+      int majority = voters / 2 + 1;
       reporter
           .at(
               object.keyLocationOf("spec", POD_MANAGEMENT_POLICY_FIELD),

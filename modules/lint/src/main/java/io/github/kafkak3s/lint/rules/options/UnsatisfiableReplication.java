@@ -23,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** KK3006: reports a replication factor that exceeds the number of brokers. */
 public final class UnsatisfiableReplication implements ClusterRule {
@@ -78,8 +80,9 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 cluster.brokers().get(0).workload().replicasLocation(),
                 describeBrokerCount(cluster, brokers.get()),
                 reporter)
-            .help("set %s to %s, or add brokers that each have their own node id"
-                .formatted(String.join(" and ", tooMany.keySet()), brokers.get()));
+            .help("set %s, or add brokers that each have their own node id"
+                .formatted(loweredSettings(
+                    tooMany.keySet(), cluster.brokers().get(0).declaredConfig(), brokers.get())));
       }
       TieredStorageCheck.checkBrokerCount(cluster, brokers.get(), reporter);
     }
@@ -97,12 +100,24 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (!tooMany.isEmpty()) {
       Reporter.FindingBuilder report = reportFactors(
               tooMany, config.locationForMissingProperty(), describeBrokerCount(brokers), reporter)
-          .help("set %s to %s in spec.kafka.config, or add brokers"
-              .formatted(String.join(" and ", tooMany.keySet()), brokers));
+          .help("set %s in spec.kafka.config, or add brokers"
+              .formatted(loweredSettings(tooMany.keySet(), config, brokers)));
       if (tooMany.values().stream().anyMatch(cluster::isRejectedBecauseOf)) {
         report.impact(Impact.CANNOT_RUN).consequence(ReplicaCounts.STRIMZI_REJECTION);
       }
     }
+  }
+
+  /** Lists the lowered replication factors, and each minimum ISR that must be lowered with them. */
+  private static String loweredSettings(Set<String> factors, KafkaNodeConfig config, int brokers) {
+    int minIsr = Math.max(1, brokers - 1);
+    Stream<String> minimums = ReplicaCounts.ofAllTopics(config).stream()
+        .filter(counts -> factors.contains(counts.factor().name()) && counts.minInSync() > minIsr)
+        .filter(counts -> brokers > 1 || counts.minIsr().isExplicit())
+        .map(counts -> counts.minIsr().name() + "=" + minIsr);
+    return Stream.concat(factors.stream().map(factor -> factor + "=" + brokers), minimums)
+        .distinct()
+        .collect(Collectors.joining(" and "));
   }
 
   /**

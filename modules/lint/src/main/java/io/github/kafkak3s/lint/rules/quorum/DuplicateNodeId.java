@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
+import io.github.kafkak3s.lint.rules.availability.ProbePrerequisites;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.NodeRequirements;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -54,6 +55,7 @@ public final class DuplicateNodeId implements WorkloadRule {
             .help(helpText(node)
                 + (isOnlyVoter && workload.object().hasKind("StatefulSet")
                     ? ". Also list each pod in controller.quorum.voters"
+                        + new ProbePrerequisites(node, reporter.bundle()).helpForMoreVoters()
                     : ""));
         break;
       }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.availability.ProbePrerequisites;
 import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -21,6 +22,7 @@ public final class SingleController implements ClusterRule {
       report(
           controller.workload().replicasLocation(),
           "%s brokers depend on a single controller, %s".formatted(brokers, controller.podName()),
+          new ProbePrerequisites(controller, reporter.bundle()).helpForMoreVoters(),
           reporter);
     }
   }
@@ -34,16 +36,19 @@ public final class SingleController implements ClusterRule {
           pool.replicasLocation(),
           "%s brokers depend on the single controller of %s"
               .formatted(brokers, pool.object().quotedName()),
+          "",
           reporter.forObject(pool.object()));
     }
   }
 
-  private static void report(SourceLocation location, String message, Reporter reporter) {
+  private static void report(
+      SourceLocation location, String message, String prerequisites, Reporter reporter) {
     reporter
         .at(location, message)
         .consequence(
             "while the controller is down, Kafka cannot elect leaders, create topics or shrink ISRs. If a broker also fails, writes with acks=all stop")
         .help(
-            "run three controllers. Warning: adding controllers to a running static quorum can erase the cluster's metadata. Run mvn kafka-k3s:explain -Drule=KK2103 to read about this risk first");
+            "run three controllers. Warning: adding controllers to a running static quorum can erase the cluster's metadata. Run mvn kafka-k3s:explain -Drule=KK2103 to read about this risk first"
+                + prerequisites);
   }
 }

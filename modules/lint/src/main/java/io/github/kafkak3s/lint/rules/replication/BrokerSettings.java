@@ -6,7 +6,9 @@ import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The configuration of a broker, with the facts about its cluster that replication rules need.
@@ -42,9 +44,25 @@ record BrokerSettings(
     return brokers == 0 || brokers > number;
   }
 
-  /** Returns help text for topics with too few replicas in a cluster of several brokers. */
-  String replicationHelpText() {
-    return (mayHaveMoreBrokersThan(2) ? "" : "run a third broker. Then ")
-        + "set default.replication.factor=3 and min.insync.replicas=2";
+  /**
+   * Returns help text that gives every kind of topic at least three replicas, and a minimum ISR
+   * that tolerates a restart. It names all settings together, because changing only some can block
+   * writes.
+   *
+   * @param lowFactors replication factors to raise even if their minimum ISR is unknown
+   */
+  String replicationHelpText(List<String> lowFactors) {
+    Set<String> settings = new LinkedHashSet<>();
+    lowFactors.forEach(factor -> settings.add(factor + "=3"));
+    List<ReplicaCounts> all = ReplicaCounts.ofAllTopics(config);
+    all.stream()
+        .filter(counts -> counts.replicas() < 3)
+        .forEach(counts -> settings.add(counts.factor().name() + "=3"));
+    all.stream()
+        .filter(counts ->
+            counts.minInSync() == 1 || counts.minInSync() >= Math.max(3, counts.replicas()))
+        .forEach(counts -> settings.add(counts.minIsr().name() + "=2"));
+    return (mayHaveMoreBrokersThan(2) ? "set " : "run a third broker. Then set ")
+        + String.join(" and ", settings);
   }
 }

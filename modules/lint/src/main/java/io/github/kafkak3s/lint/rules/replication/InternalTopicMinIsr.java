@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,10 +55,10 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
       }
       boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
       if (!isOffsets || hasSlack) {
-        report(reporter, counts, isOffsets, settings.brokers());
+        report(reporter, counts, isOffsets, settings);
       } else if (!areDefaultsBlocked && counts.settings().needsEveryReplica()) {
         // The default replication factor is 1 or unknown, so KK3501 does not report this minimum.
-        report(reporter, counts, true, settings.brokers()).severity(Severity.WARNING);
+        report(reporter, counts, true, settings).severity(Severity.WARNING);
       }
     }
   }
@@ -73,10 +74,10 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
   }
 
   private static Reporter.FindingBuilder report(
-      Reporter reporter, ReplicaCounts counts, boolean isOffsets, int brokers) {
+      Reporter reporter, ReplicaCounts counts, boolean isOffsets, BrokerSettings settings) {
     // If a cluster of several brokers uses a single replica, the real problem is the replication
     // factor rather than the minimum ISR. KK3503 reports most such topics.
-    boolean isShort = counts.replicas() == 1 && brokers > 1;
+    boolean isShort = counts.replicas() == 1 && settings.brokers() > 1;
     Reporter.FindingBuilder report = reporter
         .at(
             isOffsets || isShort ? counts.factor().keyLocation() : counts.location(),
@@ -91,11 +92,10 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
                 : "every broker restart blocks writes to " + counts.topics() + ", so "
                     + (isOffsets ? "consumers cannot commit offsets" : "clients have to wait"))
         .help(
-            isShort
-                ? "set " + counts.factor().name() + "=" + Math.min(brokers, 3)
-                : counts.replicas() == 1
-                    ? "set " + counts.minIsr().name() + "=1"
-                    : "set " + counts.minIsr().name() + " to one less than the replication factor");
+            isShort || counts.replicas() == 2 && settings.brokers() > 2
+                ? settings.replicationHelpText(List.of())
+                : "set %s=%s"
+                    .formatted(counts.minIsr().name(), Math.max(1, counts.replicas() - 1)));
     return isShort ? report : report.fix(new Fix.Decrement(counts.minIsr().name()));
   }
 }

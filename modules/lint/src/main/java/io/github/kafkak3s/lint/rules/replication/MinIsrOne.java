@@ -5,6 +5,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import java.util.List;
 
 /**
  * KK3504: reports {@code min.insync.replicas=1}, with which the leader alone can acknowledge
@@ -44,9 +45,34 @@ public final class MinIsrOne implements BrokerSettingsRule {
                 "%s, although topics have %s replicas"
                     .formatted(ReplicaCounts.describeSetting(counts.minIsr()), counts.replicas()))
             .consequence(CONSEQUENCE)
-            .help(
-                counts.replicas() > 2
-                    ? "set min.insync.replicas=2"
-                    : settings.replicationHelpText()));
+            .help(settings.replicationHelpText(List.of())));
+    // In a generated bundle, the minimums of the internal topics follow min.insync.replicas.
+    if (!reporter.bundle().context().isGenerated()
+        || settings.config().longValue(ReplicaCounts.MIN_ISR).orElse(0L) > 1) {
+      checkInternalTopics(settings, reporter);
+    }
+  }
+
+  private static void checkInternalTopics(BrokerSettings settings, Reporter reporter) {
+    for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(settings.config())) {
+      String minimum = counts.minIsr().name();
+      if (!minimum.equals(ReplicaCounts.MIN_ISR)
+          && counts.minInSync() == 1
+          && counts.replicas() > 2
+          && settings.mayHaveMoreBrokersThan(2)) {
+        reporter
+            .at(
+                counts.location(),
+                "%s, although %s has %s replicas"
+                    .formatted(
+                        ReplicaCounts.describeSetting(counts.minIsr()),
+                        counts.topics(),
+                        counts.replicas()))
+            .about(minimum)
+            .consequence(
+                "while the followers are out of sync, the leader alone acknowledges a commit. That commit then exists on only one disk")
+            .help("set " + minimum + "=2");
+      }
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import java.util.List;
 
 /**
  * KK3501: reports replication settings with which {@code acks=all} fails as soon as one replica is
@@ -58,7 +59,19 @@ public final class NoWriteSlack implements BrokerSettingsRule {
         .related(counts.factor().keyLocation(), "the replication factor")
         .consequence(
             "every broker restart blocks writes with acks=all. In a measured rolling restart, writes were blocked for 23 s")
-        .help("set min.insync.replicas to one less than the replication factor")
+        .help(helpText(counts, settings))
         .fix(new Fix.Decrement(ReplicaCounts.MIN_ISR));
+  }
+
+  /** The offsets topic has the same minimum ISR, so it needs as many replicas as other topics. */
+  private static String helpText(ReplicaCounts counts, BrokerSettings settings) {
+    if (counts.replicas() == 2 && settings.mayHaveMoreBrokersThan(2)) {
+      return settings.replicationHelpText(List.of());
+    }
+    String offsets = "offsets.topic.replication.factor";
+    boolean hasFewer =
+        settings.config().longValue(offsets).orElse(Long.MAX_VALUE) < counts.replicas();
+    return "set min.insync.replicas=" + (counts.replicas() - 1)
+        + (hasFewer ? " and " + offsets + "=" + counts.replicas() : "");
   }
 }

@@ -46,6 +46,12 @@ public record ReplicaCounts(String topics, NodeProperty factor, NodeProperty min
         .toList();
   }
 
+  /** Returns the known defaults for new topics, followed by the settings of the internal topics. */
+  public static List<ReplicaCounts> ofAllTopics(KafkaNodeConfig options) {
+    return Stream.concat(ofTopicDefaults(options).stream(), ofInternalTopics(options).stream())
+        .toList();
+  }
+
   private static Optional<ReplicaCounts> of(
       String topics, KafkaNodeConfig options, String factor, String minIsr) {
     return options.longValue(factor).isPresent() && options.longValue(minIsr).isPresent()

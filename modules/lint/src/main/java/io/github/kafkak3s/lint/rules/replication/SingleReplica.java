@@ -65,20 +65,7 @@ public final class SingleReplica implements BrokerSettingsRule {
           .consequence(
               (isUnused ? "if a client creates a topic without a replication factor, " : "")
                   + CONSEQUENCE)
-          .help(helpText(single, options, brokers));
+          .help(settings.replicationHelpText(single));
     }
-  }
-
-  /**
-   * Returns help text that names every affected property, because the console shows only one
-   * finding per workload.
-   */
-  private static String helpText(List<String> factors, KafkaNodeConfig options, int brokers) {
-    boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_REPLICATION_FACTOR)
-        && options.longValue(ReplicaCounts.MIN_ISR).orElse(0L) == 1;
-    int replicas = needsMinimum ? 3 : Math.min(brokers, 3);
-    return (replicas > brokers ? "run a third broker. Then set " : "set ")
-        + String.join("=" + replicas + " and ", factors) + "=" + replicas
-        + (needsMinimum ? " and min.insync.replicas=2" : "");
   }
 }
