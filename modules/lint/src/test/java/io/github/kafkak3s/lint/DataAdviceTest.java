@@ -57,6 +57,8 @@ class DataAdviceTest {
       Map.entry("KK6010", "keeps the data in place, or refers to the steps"),
       Map.entry("KK6011", "retains volumes"),
       Map.entry("KK6014", "changes unbound PVCs, and says that removing a PVC deletes its data"),
+      Map.entry("KK7001", "--cascade=orphan keeps pods and PVCs"),
+      Map.entry("KK7003", "--cascade=orphan keeps pods and PVCs"),
       Map.entry("KK7023", "skips formatted disks"),
       Map.entry("KK8002", "deletes a Secret that nothing reads"),
       Map.entry("KK8006", "mounts config files"),

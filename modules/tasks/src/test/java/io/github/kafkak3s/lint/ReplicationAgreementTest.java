@@ -207,7 +207,7 @@ class ReplicationAgreementTest {
         spec:
           kafka:
             version: 4.1.0
-            config: {%s, offsets.topic.replication.factor: %2$s, transaction.state.log.replication.factor: %2$s, transaction.state.log.min.isr: 1}
+            config: {%s, offsets.topic.replication.factor: %2$s, transaction.state.log.replication.factor: %2$s, transaction.state.log.min.isr: %5$s}
         ---
         apiVersion: kafka.strimzi.io/v1
         kind: KafkaNodePool
@@ -222,7 +222,8 @@ class ReplicationAgreementTest {
             cluster.config(),
             internalFactor,
             cluster.brokers(),
-            topic.format(", replicas: %s", ", config: {min.insync.replicas: %s}"));
+            topic.format(", replicas: %s", ", config: {min.insync.replicas: %s}"),
+            Math.max(1, internalFactor - 1));
     Findings findings = new Findings();
     return lint(ManifestReader.parse("", Map.of("strimzi.yaml", resources), findings), findings);
   }
