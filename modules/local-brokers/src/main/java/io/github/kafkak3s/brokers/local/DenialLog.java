@@ -3,6 +3,7 @@ package io.github.kafkak3s.brokers.local;
 import io.github.kafkak3s.brokers.local.child.TopicObserver;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
+import io.github.kafkak3s.core.kafka.FailedHandshake;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,9 +2,11 @@ package io.github.kafkak3s.brokers.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.kafkak3s.RejectedClientLogs;
 import io.github.kafkak3s.brokers.local.child.TopicObserver;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
+import io.github.kafkak3s.core.kafka.FailedHandshake;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DenialLogTest {
 
@@ -40,23 +44,27 @@ class DenialLogTest {
     assertEquals(List.of(), appendAndRead(log, file, ""));
   }
 
-  @Test
-  void readsFailedHandshakesButNotWrongPasswords(@TempDir Path directory) throws IOException {
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      SSL to SASL_SSL | NO_SASL
+      PLAINTEXT to SASL_SSL | TLS
+      untrusted CA | TLS
+      no certificate | TLS
+      wrong mechanism | MECHANISM
+      token without scope | TOKEN
+      SSL to PLAINTEXT | PROTOCOL
+      SASL_SSL to SASL_PLAINTEXT | PROTOCOL
+      wrong password |
+      no ACL |
+      """)
+  void readsFailedHandshakesButNotWrongPasswords(
+      String client, FailedHandshake expected, @TempDir Path directory) throws IOException {
     Path file = Files.createFile(directory.resolve("kafka.log"));
-    DenialLog log = new DenialLog(List.of(file));
-    String failure =
-        "INFO [SocketServer listenerType=BROKER, nodeId=0] Failed authentication with /127.0.0.1 (channelId=1) (%s) (org.apache.kafka.common.network.Selector)\n";
-
-    appendAndRead(
-        log, file, failure.formatted("Authentication failed: Invalid username or password"));
-    assertEquals(Set.of(), log.failedHandshakes());
-    appendAndRead(log, file, failure.formatted("SSL handshake failed"));
-    assertEquals(Set.of(FailedHandshake.TLS), log.failedHandshakes());
-    appendAndRead(
-        log,
-        file,
-        failure.formatted("Unexpected Kafka request of type METADATA during SASL handshake."));
-    assertEquals(Set.of(FailedHandshake.values()), log.failedHandshakes());
+    for (String entry : RejectedClientLogs.of(client)) {
+      DenialLog log = new DenialLog(List.of(file));
+      appendAndRead(log, file, entry);
+      assertEquals(expected == null ? Set.of() : Set.of(expected), log.failedHandshakes(), entry);
+    }
   }
 
   @Test

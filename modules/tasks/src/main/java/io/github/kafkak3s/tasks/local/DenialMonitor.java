@@ -1,12 +1,12 @@
 package io.github.kafkak3s.tasks.local;
 
 import io.github.kafkak3s.brokers.local.DenialLog;
-import io.github.kafkak3s.brokers.local.FailedHandshake;
 import io.github.kafkak3s.brokers.local.LocalCluster;
 import io.github.kafkak3s.brokers.local.LocalPod;
 import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
+import io.github.kafkak3s.core.kafka.FailedHandshake;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.operations.denials.DenialReport;
@@ -28,6 +28,9 @@ final class DenialMonitor {
 
   /** Limits the memory and the output for a client that keeps trying new names. */
   private static final int MAX_REQUESTS = 500;
+
+  private static final String HANDSHAKE_HELP =
+      "give the client all properties of its file, and not only the bootstrap servers. In Spring, build your own factory beans from KafkaProperties";
 
   private final Project project;
   private final TestFile tests;
@@ -92,7 +95,9 @@ final class DenialMonitor {
   void print() {
     for (FailedHandshake handshake : log.failedHandshakes()) {
       if (printedHandshakes.add(handshake)) {
-        project.log().warn(handshake.message());
+        project
+            .log()
+            .warn(String.join("\n  help: ", handshake.cause(), handshake.help(), HANDSHAKE_HELP));
       }
     }
     ClientActivity activity = new ClientActivity(requests, missingTopics(), log.createdTopics());

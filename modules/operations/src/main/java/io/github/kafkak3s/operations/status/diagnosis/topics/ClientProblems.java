@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Acl;
+import io.github.kafkak3s.core.kafka.FailedHandshake;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.AuthorizerErrors;
@@ -30,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports clients that the brokers reject because of a wrong password, missing ACLs or invalid
- * requests.
+ * Reports clients that the brokers reject because of wrong security settings, missing ACLs or
+ * invalid requests.
  */
 public record ClientProblems(StatusContext context, DeclaredUsers users) {
   private static final int MIN_ATTEMPTS = 3;
@@ -51,27 +52,57 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
   private static final Pattern INVALID_REQUEST_MESSAGE = Pattern.compile(
       "Unexpected error from [^/ ]*/([^\\s;]+).*\\n.*(Invalid receive \\(size = (-?[0-9]{1,10}).*)");
 
+  /** In this pattern and the next, the groups are the client address and the reason. */
+  private static final Pattern FAILED_AUTHENTICATION_MESSAGE = Pattern.compile(
+      "listenerType=BROKER.* Failed authentication with [^/ ]*/(\\S+) \\(channelId=\\S+ \\((.*)\\) \\(");
+
+  private static final Pattern UNEXPECTED_REQUEST_MESSAGE = Pattern.compile(
+      "Unexpected error from [^/ ]*/([^\\s;]+).*\\n.*InvalidRequestException: (.*)");
+
   private static final Pattern PRINCIPAL = Pattern.compile("Principal = (.*?) is Denied");
 
   public List<Problem> findProblems() {
     return Stream.of(
             diagnoseRejectedClients(ACCESS_DENIED_MESSAGE, this::diagnoseMissingAcl),
             diagnoseRejectedClients(WRONG_PASSWORD_MESSAGE, this::diagnoseWrongPassword),
+            diagnoseFailedHandshakes(),
             diagnoseInvalidRequests())
         .flatMap(Function.identity())
         .toList();
   }
 
-  /** Ignores single attempts, such as those of a port scanner. */
+  /** Skips handshakes between Kafka pods, which the checks of certificates explain. */
+  private Stream<Problem> diagnoseFailedHandshakes() {
+    return lastOfRepeatedAttempts((log, start) -> Stream.concat(
+            log.matchesSince(start, FAILED_AUTHENTICATION_MESSAGE),
+            log.exceptionMatchesSince(start, UNEXPECTED_REQUEST_MESSAGE)))
+        .filter(last -> !PodState.names(context.kafkaPods()).contains(clientName(last)))
+        .flatMap(
+            last -> FailedHandshake.parse(last.match().group()).stream()
+                .map(
+                    failure -> Problem.warning(failure.cause())
+                        .withPods(List.of(clientName(last)), "cannot connect")
+                        .withEvidence(last.time(), last.match().group(2))
+                        .withHelp(
+                            failure.help(),
+                            "give the client a whole file from its Secret, such as client.properties (docs/clients.md)")));
+  }
+
   private Stream<Problem> diagnoseInvalidRequests() {
-    return attemptsByClient(
+    return lastOfRepeatedAttempts(
             (log, start) -> log.exceptionMatchesSince(start, INVALID_REQUEST_MESSAGE))
-        .filter(attempts -> attempts.size() >= MIN_ATTEMPTS && !hasStopped(attempts))
-        .map(attempts -> attempts.get(attempts.size() - 1))
         .map(last -> InvalidRequestMessages.forSize(
                 (int) Long.parseLong(last.match().group(3)))
             .withPods(List.of(clientName(last)), "cannot use Kafka")
             .withEvidence(last.time(), last.match().group(2)));
+  }
+
+  /** Ignores single attempts, such as those of a port scanner, and clients that have stopped. */
+  private Stream<TimedMatch> lastOfRepeatedAttempts(
+      BiFunction<FailureLog, Instant, Stream<TimedMatch>> search) {
+    return attemptsByClient(search)
+        .filter(attempts -> attempts.size() >= MIN_ATTEMPTS && !hasStopped(attempts))
+        .map(attempts -> attempts.get(attempts.size() - 1));
   }
 
   /** Returns the recent log messages of each client address, oldest first. */
