@@ -8,10 +8,13 @@ import java.util.Set;
  *
  * @param namespaces the namespaces that have the Secret
  * @param user the entry of {@code spec.users} whose credentials the Secret holds, if any
+ * @param keys the keys that the {@code secrets} goal writes; empty if they are unknown
  */
-public record DeclaredSecret(String name, Set<String> namespaces, Optional<String> user) {
+public record DeclaredSecret(
+    String name, Set<String> namespaces, Optional<String> user, Set<String> keys) {
   public DeclaredSecret {
     namespaces = Set.copyOf(namespaces);
+    keys = Set.copyOf(keys);
   }
 
   /** Returns whether pods in the namespace, which may be unspecified, can use the Secret. */

@@ -29,7 +29,8 @@ final class CompiledBundles {
     for (Bundle bundle : compilation.bundles()) {
       KafkaFile file = compilation.files().get(bundle.directory());
       ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), findings);
-      ManifestModel observation = ManifestModel.of(set, LintContexts.of(file), CATALOGUES);
+      ManifestModel observation = ManifestModel.of(
+          set, LintContexts.of(compilation.clusters().get(bundle.directory())), CATALOGUES);
       Bundles.lint(
           run,
           new LintInput(observation, findings.sorted()),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests KK1002 for applications that use a Secret of kafka.yaml from another namespace. */
+/** Tests KK1002 and KK8018 for applications that use a Secret of kafka.yaml. */
 class SecretNamespaceTest {
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -54,6 +54,10 @@ class SecretNamespaceTest {
       projected: {sources: [{secret: {name: kafka-user-app}}]} | set users.app.namespace: web
       secret: {secretName: kafka-user-shop} | declare a separate user
       secret: {secretName: kafka-tls} | declare a separate user
+      secret: {secretName: warehouse-events-user-app} | which is "kafka-user-app", in the namespace kafka. For a pod in the namespace web, set users.app.namespace: web
+      secret: {secretName: app} | which is "kafka-user-app"
+      projected: {sources: [{secret: {name: user-shop}}]} | which is "kafka-user-shop", in the namespace kafka or shop
+      secret: {secretName: database-app} | create the missing object
       """)
   void reportsVolume(String source, String help) throws IOException {
     List<String> helps = lint(POD.formatted("web", MOUNT, "{name: kafka, " + source + "}"));
@@ -69,6 +73,19 @@ class SecretNamespaceTest {
     assertEquals(findings, lint(POD.formatted(namespace, variables, "")).size());
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      volumeMounts: [{name: k, mountPath: /k}] | {name: k, secret: {secretName: kafka-user-app, items: [{key: KEY, path: a}]}}
+      volumeMounts: [{name: k, mountPath: /k, subPath: KEY}] | {name: k, secret: {secretName: kafka-user-app}}
+      volumeMounts: [{name: k, mountPath: /k, subPath: a}] | {name: k, projected: {sources: [{secret: {name: kafka-tls, items: [{key: KEY, path: a}]}}]}}
+      env: [{name: CA, valueFrom: {secretKeyRef: {name: kafka-user-app, key: KEY}}}] | ''
+      """)
+  void listsKeysOnlyIfKeyIsUnknown(String container, String volume) throws IOException {
+    String pod = POD.formatted("kafka", container, volume);
+    assertContains("ca.crt, ", lint(pod.replace("KEY", "app.spring.properties")).toString());
+    assertEquals(List.of(), lint(pod.replace("KEY", "ca.crt")));
+  }
+
   private List<String> lint(String pod) throws IOException {
     Files.writeString(directory.resolve("app.yaml"), pod);
     Path file = Files.writeString(directory.resolve("kafka.yaml"), KAFKA_YAML);
@@ -76,7 +93,7 @@ class SecretNamespaceTest {
     Compilation compilation = KafkaCompiler.compile(directory, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     return CompiledBundles.lint(compilation, findings).findings().stream()
-        .filter(finding -> finding.rule().id().equals("KK1002"))
+        .filter(finding -> finding.rule().id().matches("KK1002|KK8018"))
         .map(Finding::help)
         .toList();
   }

@@ -246,8 +246,7 @@ final class ClusterSecrets {
    * Adds the client files for OAuth authentication to a user's Secret, if a client listener accepts
    * tokens.
    */
-  private void addOAuthClientFiles(
-      String user, Map<String, String> client, Map<String, String> data) {
+  void addOAuthClientFiles(String user, Map<String, String> client, Map<String, String> data) {
     cluster.listenersFor(Listener.Purpose.CLIENTS).stream()
         .filter(security::acceptsTokens)
         .findFirst()

@@ -31,7 +31,7 @@ public record UserCertificates(Cluster cluster) {
   private static final String MOUNT_PATH = "/etc/kafka-client/";
 
   /** The key under which cert-manager writes the private key and the certificate as one file. */
-  private static final String COMBINED_PEM_KEY = "tls-combined.pem";
+  static final String COMBINED_PEM_KEY = "tls-combined.pem";
 
   /** Returns whether cert-manager issues the certificates of the cluster's users. */
   public static boolean areIssuedByCertManager(Security security) {

@@ -19,6 +19,12 @@ public final class SecretMask {
   private static final Pattern PATCHED_DATA =
       Pattern.compile("path\"?: ?[\"']?/(?:data|stringData)\\b");
 
+  /** Matches a pod's reference to a Secret by name, unless an unknown field follows the name. */
+  private static final Pattern SECRET_REFERENCE = Pattern.compile(
+      "\\bsecret(?:Ref)?: \\{ ?(?:secretName|name): [a-z0-9.-]+(?= ?}|, (?:items|optional|defaultMode):)"
+          + "|\\bsecretKeyRef: \\{ ?name: [a-z0-9.-]+, key: [\\w.-]+ ?}"
+          + "|^ *secretName: [a-z0-9.-]+$");
+
   private SecretMask() {}
 
   /**
@@ -53,7 +59,10 @@ public final class SecretMask {
   }
 
   private static int endOfSecretName(String line) {
-    String lower = line.toLowerCase(Locale.ROOT);
+    String lower = SECRET_REFERENCE
+        .matcher(line)
+        .replaceAll(reference -> " ".repeat(reference.group().length()))
+        .toLowerCase(Locale.ROOT);
     int first = -1;
     for (String name : SECRET_KEYWORDS) {
       int at = lower.indexOf(name);

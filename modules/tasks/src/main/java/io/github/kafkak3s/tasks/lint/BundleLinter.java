@@ -117,7 +117,7 @@ public final class BundleLinter {
         MIN_BUNDLES_FOR_PARALLEL_LINT,
         bundle -> {
           KafkaFile file = compilation.files().get(bundle.directory());
-          LintContext context = LintContexts.of(file);
+          LintContext context = LintContexts.of(compilation.clusters().get(bundle.directory()));
           Integer kept = minIsr.get(bundle.directory());
           Findings faults = new Findings();
           return lintBundle(

@@ -2,8 +2,10 @@ package io.github.kafkak3s.tasks.lint;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.SourceMap;
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.User;
+import io.github.kafkak3s.compiler.secrets.SecretKeys;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec;
 import io.github.kafkak3s.compiler.spec.GuaranteesSpec.Durability;
@@ -47,6 +49,15 @@ public final class LintContexts {
 
   /** Returns the target cluster, Secrets and guarantees that kafka.yaml declares for a bundle. */
   public static LintContext of(KafkaFile file) {
+    return of(file, Map.of());
+  }
+
+  /** Returns the context of the cluster's kafka.yaml, with the keys of the generated Secrets. */
+  public static LintContext of(Cluster cluster) {
+    return of(cluster.file(), SecretKeys.of(cluster));
+  }
+
+  private static LintContext of(KafkaFile file, Map<String, Set<String>> secretKeys) {
     KafkaSpec spec = file.spec();
     TargetSpec target = spec.optionalValue(KafkaSpec.TARGET).orElse(null);
     return new LintContext(
@@ -56,16 +67,17 @@ public final class LintContexts {
         target == null ? Optional.empty() : target.optionalValue(TargetSpec.KUBERNETES),
         target == null ? Optional.empty() : target.optionalValue(TargetSpec.LOAD_BALANCER),
         KafkaReleases.find(spec.value(KafkaSpec.VERSION)),
-        declaredSecrets(file),
+        declaredSecrets(file, secretKeys),
         true,
         declaredGuarantees(spec),
         Optional.empty());
   }
 
   /** Returns the Secrets that are created outside of Git. */
-  private static Set<DeclaredSecret> declaredSecrets(KafkaFile file) {
+  private static Set<DeclaredSecret> declaredSecrets(
+      KafkaFile file, Map<String, Set<String>> keys) {
     KafkaSpec spec = file.spec();
-    Set<String> secrets = new HashSet<>();
+    Set<String> secrets = new HashSet<>(keys.keySet());
     spec.find(KafkaSpec.TLS)
         .flatMap(tls -> tls.value().find(TlsSpec.SECRET))
         .ifPresent(secret -> secrets.add(secret.value()));
@@ -83,13 +95,18 @@ public final class LintContexts {
     });
     String namespace = file.metadata().effectiveNamespace();
     Map<String, DeclaredSecret> byName = new LinkedHashMap<>();
-    secrets.forEach(
-        name -> byName.put(name, new DeclaredSecret(name, Set.of(namespace), Optional.empty())));
+    secrets.forEach(name -> byName.put(
+        name,
+        new DeclaredSecret(
+            name, Set.of(namespace), Optional.empty(), keys.getOrDefault(name, Set.of()))));
     spec.value(KafkaSpec.USERS).forEach((user, fields) -> {
       Set<String> namespaces = new HashSet<>(Set.of(namespace));
       fields.value().optionalValue(UserSpec.NAMESPACE).ifPresent(namespaces::add);
       String name = User.secretName(cluster, user);
-      byName.put(name, new DeclaredSecret(name, namespaces, Optional.of(user)));
+      byName.put(
+          name,
+          new DeclaredSecret(
+              name, namespaces, Optional.of(user), keys.getOrDefault(name, Set.of())));
     });
     return Set.copyOf(byName.values());
   }

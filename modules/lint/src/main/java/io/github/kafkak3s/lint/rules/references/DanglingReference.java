@@ -144,7 +144,8 @@ public final class DanglingReference implements LintRule {
                   : mayLiveOutside || hasNoPeers ? WARNING : ERROR)
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
           .consequence(hasNoPeers ? "the pod has no DNS name" : describeConsequence(reference))
-          .help(helpForMissingObject(reference, mayLiveOutside, bundle));
+          .help(helpForUserSecret(reference, workload.object().namespace(), bundle)
+              .orElseGet(() -> helpForMissingObject(reference, mayLiveOutside, bundle)));
     }
   }
 
@@ -172,6 +173,33 @@ public final class DanglingReference implements LintRule {
     }
     return "set users.%s.namespace: %s in kafka.yaml, and run mvn kafka-k3s:secrets"
         .formatted(secret.user().get(), namespace);
+  }
+
+  /**
+   * Recognizes a user's Secret with the wrong cluster name, or with only the user's name as in
+   * Strimzi.
+   */
+  private static Optional<String> helpForUserSecret(
+      ObjectReference reference, String namespace, ManifestModel bundle) {
+    if (!reference.kind().equals("Secret")) {
+      return Optional.empty();
+    }
+    String user = reference.name().replaceFirst("^(.*-)?user-", "");
+    return bundle.context().declaredSecrets().stream()
+        .filter(secret -> secret.user().equals(Optional.of(user)))
+        .findFirst()
+        .map(secret -> {
+          String help = "correct the name if you mean the Secret of user \"%s\", which is \"%s\""
+              .formatted(user, secret.name());
+          return secret.isAvailableIn(namespace)
+              ? help
+              : "%s, in the namespace %s. For a pod in the namespace %s, %s"
+                  .formatted(
+                      help,
+                      String.join(" or ", new TreeSet<>(secret.namespaces())),
+                      namespace,
+                      helpForSecretInOtherNamespace(secret, namespace));
+        });
   }
 
   private static String helpForMissingObject(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.security;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** KK8018: reports a reference to a key that the Secret does not have. */
 public final class SecretKeyMissing implements LintRule {
@@ -36,8 +38,14 @@ public final class SecretKeyMissing implements LintRule {
           KeyReference needed = new KeyReference(
               reference.name(), reference.key().get(), reference.referrer(), reference.location());
           reportIfKeyMissing(workload, needed, sources, reporter)
+              .or(() -> reportIfKeyNotGenerated(workload, needed, sources, reporter))
               .ifPresent(report -> report.consequence(consequenceOf(reference)));
         }
+      }
+      for (KeyReference needed : findSubPaths(workload)) {
+        reportIfKeyNotGenerated(workload, needed, sources, reporter)
+            .ifPresent(report ->
+                report.consequence("the container gets an empty directory instead of the file"));
       }
     }
     for (KafkaNode node : bundle.nodes()) {
@@ -103,6 +111,41 @@ public final class SecretKeyMissing implements LintRule {
             "this Secret has the keys " + String.join(", ", keys)));
   }
 
+  /** Checks a Secret of kafka.yaml. The finding is a warning, because users can add keys. */
+  private static Optional<Reporter.FindingBuilder> reportIfKeyNotGenerated(
+      Workload workload, KeyReference reference, List<SecretSource> sources, Reporter reporter) {
+    String namespace = workload.object().namespace();
+    return reporter
+        .bundle()
+        .context()
+        .findDeclaredSecret(reference.secret())
+        .filter(secret -> !secret.keys().isEmpty() && !secret.keys().contains(reference.key()))
+        .filter(secret -> secret.isAvailableIn(namespace))
+        .filter(secret ->
+            sources.stream().noneMatch(source -> source.produces(namespace, secret.name())))
+        .map(secret -> reporter
+            .at(
+                workload.object(),
+                reference.location(),
+                "%s of %s refers to the key \"%s\", which the secrets goal does not write to the Secret \"%s\""
+                    .formatted(
+                        reference.referrer(),
+                        workload.quotedName(),
+                        Texts.shortenForDisplay(reference.key()),
+                        secret.name()))
+            .severity(Severity.WARNING)
+            .help("use one of the Secret's keys: "
+                + String.join(", ", new TreeSet<>(secret.keys()))));
+  }
+
+  private static List<KeyReference> findSubPaths(Workload workload) {
+    return workload.allContainers().stream()
+        .flatMap(container -> container.mounts().stream())
+        .flatMap(mount ->
+            findKeyMountedAt(workload, mount, mount.path(), "a subPath", mount.location()).stream())
+        .toList();
+  }
+
   private static String consequenceOf(ObjectReference reference) {
     if (reference.isOptional()) {
       return "the provisioner cannot set the user's password";
@@ -118,20 +161,24 @@ public final class SecretKeyMissing implements LintRule {
    */
   private static Optional<KeyReference> findKeyMountedAt(
       KafkaNode node, String path, String referrer, SourceLocation location) {
-    Optional<Mount> mount = node.container().mountOf(path);
-    Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));
+    return node.container()
+        .mountOf(path)
+        .flatMap(mount -> findKeyMountedAt(node.workload(), mount, path, referrer, location));
+  }
+
+  private static Optional<KeyReference> findKeyMountedAt(
+      Workload workload, Mount mount, String path, String referrer, SourceLocation location) {
+    Optional<YamlMap> volume = workload.volume(mount.volume());
     boolean isWhole = volume
         .filter(each -> each.at("secret", "items") == null)
         .filter(each -> !each.textAt("secret", "optional").equals("true"))
         .isPresent();
     String secret = volume.map(each -> each.textAt("secret", "secretName")).orElse("");
-    if (!isWhole || secret.isEmpty() || mount.get().subPath().contains("$")) {
+    if (!isWhole || secret.isEmpty() || mount.subPath().contains("$")) {
       return Optional.empty();
     }
-    String below =
-        path.equals(mount.get().path()) ? "" : path.substring(mount.get().path().length() + 1);
-    String key =
-        mount.get().subPath().isEmpty() ? below : below.isEmpty() ? mount.get().subPath() : "";
+    String below = path.equals(mount.path()) ? "" : path.substring(mount.path().length() + 1);
+    String key = mount.subPath().isEmpty() ? below : below.isEmpty() ? mount.subPath() : "";
     return key.isEmpty()
         ? Optional.empty()
         : Optional.of(new KeyReference(secret, key, referrer, location));
