@@ -59,6 +59,13 @@ record MavenModule(TaskLog log, MavenSession session, MavenProject project, Mojo
   }
 
   @Override
+  public boolean isFirstInBuild(String key) {
+    synchronized (buildLock()) {
+      return session.getRequest().getData().putIfAbsent(PROPERTY_PREFIX + key, true) == null;
+    }
+  }
+
+  @Override
   public ProjectPaths paths() {
     Path root = Path.of(session.getExecutionRootDirectory());
     return new ProjectPaths(

@@ -48,6 +48,11 @@ public interface BuildModule {
    */
   Map<List<String>, List<Path>> filesByCluster();
 
+  /**
+   * Returns true only for the first call with this key, across all goals and modules of the build.
+   */
+  boolean isFirstInBuild(String key);
+
   /** Returns the plugin's build directory, normally {@code target/kafka-k3s}. */
   Path buildDirectory();
 

@@ -13,12 +13,16 @@ import java.util.Map;
 
 /** Reports clusters whose topics can outgrow their volumes. A notice never fails the build. */
 public record DiskSpaceNotices(Project project) {
-  /** Prints one warning for all bundles that have the same figures. */
+  /** Prints one warning for all bundles that have the same figures, once per build. */
   public void print(Compilation compilation) {
     OptionCatalogues catalogues = new OptionCatalogues();
     Map<String, List<String>> directories = new LinkedHashMap<>();
     for (Cluster cluster : compilation.clusters().values()) {
       RetentionCapacityCheck.warnAboutDerivedLimit(cluster, catalogues)
+          .filter(warning -> project
+              .module()
+              .isFirstInBuild(
+                  "disk space of " + project.outputDirectory().resolve(cluster.directory())))
           .ifPresent(warning -> directories
               .computeIfAbsent(warning, any -> new ArrayList<>())
               .add(project.outputDisplayPath() + "/" + cluster.directory()));

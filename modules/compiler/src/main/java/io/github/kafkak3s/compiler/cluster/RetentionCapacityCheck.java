@@ -107,13 +107,16 @@ public final class RetentionCapacityCheck {
     if (check.isReportedAsFinding(cluster.spec())) {
       return Optional.empty();
     }
+    boolean isNew = cluster.previous().quorum().equals(CommittedQuorumState.NONE);
+    String sideEffects = isNew
+        ? ""
+        : "\n  That restarts the brokers, and Kafka deletes the oldest records of larger partitions.";
     return check.demand.findExcess().map(excess ->
         """
       %s. A broker exits when its disk is full.
-        To make room for twice as many partitions, %s in spec.config.
-        That restarts the brokers, and Kafka deletes the oldest records of larger partitions.
+        To make room for twice as many partitions, %s in spec.config.%s
         If the topics stay small, add "lint: {rules: {KK6002: {severity: off, reason: small topics}}}" to spec.
-      """.formatted(excess, check.demand.brokerLimitsHelp()).strip());
+      """.formatted(excess, check.demand.brokerLimitsHelp(), sideEffects).strip());
   }
 
   /**
