@@ -41,6 +41,11 @@
         </configuration>
         <executions>
           <execution>
+            <id>check</id>
+            <phase>validate</phase>
+            <goals><goal>check</goal></goals>
+          </execution>
+          <execution>
             <id>start</id>
             <phase>process-test-classes</phase>
             <goals><goal>start</goal></goals>

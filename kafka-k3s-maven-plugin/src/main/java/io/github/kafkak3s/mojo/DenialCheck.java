@@ -5,7 +5,8 @@ import io.github.kafkak3s.tasks.TaskLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.BuildSummary;
@@ -15,29 +16,30 @@ import org.apache.maven.plugin.MojoFailureException;
 /**
  * Applies {@code failOnDenial} to the clusters of a module.
  *
- * @param clusters a check per cluster, which is true if the cluster has stopped with denials
+ * @param clusters a check per cluster, which returns advice if the cluster has stopped with denials
  */
-record DenialCheck(List<BooleanSupplier> clusters) {
-  private static final String HELP =
-      "If a test expects a denial, list it in expectedDenials as user:type:name";
+record DenialCheck(List<Supplier<Optional<String>>> clusters) {
 
   /** Captures the clusters in a module's plugin context, before they are stopped and removed. */
+  @SuppressWarnings("unchecked") // The only suppliers in the context are started clusters.
   static DenialCheck ofRunningBrokers(Map<Object, Object> context) {
     return new DenialCheck(context.values().stream()
-        .filter(BooleanSupplier.class::isInstance)
-        .map(BooleanSupplier.class::cast)
+        .filter(Supplier.class::isInstance)
+        .map(cluster -> (Supplier<Optional<String>>) cluster)
         .toList());
   }
 
   void verify(boolean failOnDenial, TaskLog log) throws TaskFailureException {
-    if (clusters.stream().noneMatch(BooleanSupplier::getAsBoolean)) {
+    Optional<String> help =
+        clusters.stream().flatMap(cluster -> cluster.get().stream()).findFirst();
+    if (help.isEmpty()) {
       return;
     }
     if (failOnDenial) {
       throw new TaskFailureException(
-          "The check for denied requests has failed. See the warning above. " + HELP);
+          "The check for denied requests has failed. See the warning above. " + help.get());
     }
-    log.warn(HELP + ". To fail the build on other denials, set failOnDenial");
+    log.warn(help.get() + ". To fail the build on other denials, set failOnDenial");
   }
 
   /** Verifies a build that has ended without {@code stop}, and records a failure in its result. */

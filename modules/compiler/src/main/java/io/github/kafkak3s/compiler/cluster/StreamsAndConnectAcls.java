@@ -9,7 +9,7 @@ import java.util.List;
  * processing, and those of MirrorMaker 2, which runs on Connect. Application topics are not
  * covered. Read, write and delete imply describe.
  */
-final class StreamsAndConnectAcls {
+public final class StreamsAndConnectAcls {
   private static final String TOPIC = "topic";
   private static final String GROUP = "group";
   private static final String TRANSACTIONAL_ID = "transactional-id";
@@ -20,7 +20,7 @@ final class StreamsAndConnectAcls {
    * Returns the ACLs of a Kafka Streams application, which creates its changelog and repartition
    * topics and deletes processed records.
    */
-  static List<Acl> ofStreams(String applicationId) {
+  public static List<Acl> ofStreams(String applicationId) {
     String own = applicationId + "-*";
     return List.of(
         Acl.allow("create", TOPIC, own),

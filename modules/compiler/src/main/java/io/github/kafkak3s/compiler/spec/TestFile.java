@@ -104,6 +104,11 @@ public record TestFile(String name, YamlMap spec, KafkaFile cluster) {
     return node instanceof YamlScalar scalar && scalar.isNull();
   }
 
+  /** Returns a user of kafka.yaml or a team file, without the additions for tests. */
+  public Optional<UserSpec> findProductionUser(String user) {
+    return Optional.ofNullable(cluster.spec().value(KafkaSpec.USERS).get(user)).map(Located::value);
+  }
+
   public boolean isEmpty() {
     return spec.entriesAt(TOPICS).isEmpty() && spec.entriesAt(USERS).isEmpty();
   }

@@ -1,8 +1,7 @@
 package io.github.kafkak3s.operations.denials;
 
+import io.github.kafkak3s.compiler.cluster.StreamsAndConnectAcls;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
-import io.github.kafkak3s.compiler.spec.KafkaSpec;
-import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.TestFile;
 import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.NearestName;
@@ -35,10 +34,8 @@ import java.util.stream.Stream;
 public final class DenialReport {
 
   private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9._-]{1,249}");
-  private static final Pattern RANDOM_SUFFIX =
-      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}.*");
+
   private static final Pattern PRODUCER_NUMBER = Pattern.compile("(?<=[._-])[0-9]+$");
-  private static final Pattern STREAMS_TOPIC = Pattern.compile(".+-.+-(changelog|repartition)");
 
   private static final String PERMISSIVE_HELP =
       "To see the exact access in one run, repeat it with -Dkafka-k3s.local.permissive. The local brokers then report these requests without rejecting them.";
@@ -49,6 +46,7 @@ public final class DenialReport {
   private final StateFile state;
 
   private final SuggestedEdits edits;
+  private final StreamsApplications streams;
   private final Map<String, Set<String>> actionsByUser = new TreeMap<>();
   private final Map<String, Set<String>> helpByUser = new TreeMap<>();
   private final List<String> missingTopicLines = new ArrayList<>();
@@ -66,6 +64,7 @@ public final class DenialReport {
     this.activity = activity;
     this.isPermissive = isPermissive;
     this.edits = new SuggestedEdits(tests);
+    this.streams = new StreamsApplications(tests, state, activity.denials());
     activity.denials().stream()
         .sorted(Comparator.comparing(DeniedRequest::name).thenComparing(DeniedRequest::operation))
         .filter(request -> !isImplied(request))
@@ -119,13 +118,18 @@ public final class DenialReport {
           "the user may not write to any topic, so its producers fail with ClusterAuthorizationException. List their topics under writes");
       return;
     }
-    boolean isUndeclared =
-        request.isAboutTopic() && !state.has(StateLine.Kind.TOPIC, request.name());
+    boolean isUndeclared = request.isAboutTopic()
+        && !state.has(StateLine.Kind.TOPIC, request.name())
+        && !streams.isAboutInternalTopic(request);
     actions.add(describe(request.withName(pattern.equals("*") ? request.name() : pattern))
         + (isUndeclared ? ", which is not declared" : ""));
     Optional<String> obstacle = findObstacle(request, pattern).or(() -> findTopicObstacle(request));
     if (obstacle.isPresent()) {
       help(request, obstacle.get());
+      return;
+    }
+    if (streams.isAboutInternalTopic(request)) {
+      grantInternalTopics(request);
       return;
     }
     if (hasRandomTopicName(request)) {
@@ -138,6 +142,37 @@ public final class DenialReport {
     }
     if (!isTopicCreation(request) || hasRandomTopicName(request)) {
       grant(request, pattern);
+    } else if (!isCreatedAutomatically(request.name())
+        && (!isUndeclared || activity.createdTopics().containsKey(request.name()))) {
+      help(
+          request,
+          "the provisioner creates declared topics, so remove the code that creates them, and omit the ACLs with \"create\". Only code that ignores TopicExistsException needs those ACLs. Code that first checks for the topic, such as a NewTopic bean, does not");
+      grantAcl(request, pattern);
+    }
+  }
+
+  private void grantInternalTopics(DeniedRequest request) {
+    Optional<String> id = streams.findOwner(request);
+    if (id.isEmpty()) {
+      help(
+          request,
+          "for the internal topics of Kafka Streams, set users.%s.streams to the application.id"
+              .formatted(request.user()));
+      return;
+    }
+    String pattern = GeneratedNames.toPattern(id.get() + "-*");
+    List<String> operations = StreamsAndConnectAcls.ofStreams(id.get()).stream()
+        .filter(acl -> acl.resource().equals(request.yamlResource()))
+        .map(Acl::operation)
+        .toList();
+    // An ACL serves the file for tests and a second application, which cannot use "streams".
+    addToList(
+        request,
+        UserSpec.ACLS.name(),
+        aclItem(request, operations, pattern),
+        Acl.allow("create", request.yamlResource(), pattern));
+    if (!request.operation().equals("DESCRIBE") && !operations.contains(request.yamlOperation())) {
+      grantAcl(request, pattern);
     }
   }
 
@@ -150,8 +185,10 @@ public final class DenialReport {
         : request.action();
   }
 
-  private static boolean hasRandomTopicName(DeniedRequest request) {
-    return request.isAboutTopic() && RANDOM_SUFFIX.matcher(request.name()).find();
+  private boolean hasRandomTopicName(DeniedRequest request) {
+    return request.isAboutTopic()
+        && !state.has(StateLine.Kind.TOPIC, request.name())
+        && GeneratedNames.isGenerated(request.name());
   }
 
   private void declareTopic(DeniedRequest request) {
@@ -168,7 +205,7 @@ public final class DenialReport {
               .formatted(topic));
       return;
     }
-    if (findProductionUser(request).isPresent()) {
+    if (tests.findProductionUser(request.user()).isPresent()) {
       edits.declareTopic(Optional.of(request.user()), topic, settings);
     }
     // A test that creates the topic as the super user would fail if the topic already existed.
@@ -181,7 +218,7 @@ public final class DenialReport {
     missingTopicLines.add("  " + topic);
     if (state.has(StateLine.Kind.TOPIC, topic)) {
       missingTopicLines.add("  help: " + absentTopicHelp(topic));
-    } else if (RANDOM_SUFFIX.matcher(topic).find()) {
+    } else if (GeneratedNames.isGenerated(topic)) {
       missingTopicLines.add(
           "  help: the name differs in each run, so create the topic in the test");
     } else {
@@ -205,8 +242,11 @@ public final class DenialReport {
   }
 
   /** Replaces the part of a name that differs in each run with {@code *}. */
-  private static String stablePattern(DeniedRequest request) {
-    String pattern = RANDOM_SUFFIX.matcher(request.name()).replaceFirst("*");
+  private String stablePattern(DeniedRequest request) {
+    if (request.isAboutTopic() && !hasRandomTopicName(request)) {
+      return request.name();
+    }
+    String pattern = GeneratedNames.toPattern(request.name());
     return request.need() == Need.TRANSACTION
         ? PRODUCER_NUMBER.matcher(pattern).replaceFirst("*")
         : pattern;
@@ -226,7 +266,9 @@ public final class DenialReport {
           "to allow access to \"%s\", remove the entry with \"type: deny\" from %s.acls"
               .formatted(request.name(), user));
     }
-    if (pattern.equals("*") || !VALID_NAME.matcher(request.name()).matches()) {
+    String fixedText =
+        pattern.equals(request.name()) ? pattern : GeneratedNames.fixedPrefix(request.name());
+    if (!VALID_NAME.matcher(fixedText).matches()) {
       return Optional.of(
           "give the %s a name that starts with fixed text, and has only letters, digits, '.', '_' and '-'"
               .formatted(request.yamlResource()));
@@ -241,11 +283,7 @@ public final class DenialReport {
     String topic = request.name();
     Optional<StateLine> declared = state.find(StateLine.Kind.TOPIC, topic);
     if (declared.isEmpty()) {
-      if (STREAMS_TOPIC.matcher(topic).matches()) {
-        return Optional.of(
-            "for the internal topics of Kafka Streams, set users.%s.streams to the application.id"
-                .formatted(request.user()));
-      }
+
       if (topic.startsWith("__")) {
         return Optional.of(
             "\"%s\" cannot be declared. Use a declared topic, or set up the test as the super user"
@@ -257,8 +295,6 @@ public final class DenialReport {
       return Optional.of(absentTopicHelp(topic));
     }
     return switch (request.api()) {
-      case "CreateTopics" ->
-        Optional.of("\"%s\" is declared, so remove the code that creates it".formatted(topic));
       case "CreatePartitions" ->
         Optional.of(
             "the application wants more partitions of \"%s\". Raise the topic's declared partitions, or lower the number in the code"
@@ -281,12 +317,21 @@ public final class DenialReport {
       return;
     }
     String field = request.need().fields().get(0);
-    // A list of groups replaces the default, which is the group with the user's name.
-    if (request.need() == Need.GROUP
-        && findProductionUser(request).filter(UserSpec::hasDefaultGroup).isPresent()) {
-      edits.grant(request.user(), field, request.user(), permission(request, request.user()));
+    if (request.need() == Need.GROUP) {
+      keepDefaultGroup(request.user());
     }
-    addToList(request, field, pattern, pattern);
+    addToList(request, field, pattern, permission(request, pattern));
+  }
+
+  /**
+   * Both {@code groups} and {@code streams} replace the default, which is the group with the user's
+   * name.
+   */
+  private void keepDefaultGroup(String user) {
+    if (tests.findProductionUser(user).filter(UserSpec::hasDefaultGroup).isPresent()
+        && !streams.suggestId(user).equals(Optional.of(user))) {
+      edits.grant(user, UserSpec.GROUPS.name(), user, Acl.allow("read", "group", user));
+    }
   }
 
   private static String lookupHelp(DeniedRequest request) {
@@ -299,12 +344,24 @@ public final class DenialReport {
             request.yamlResource());
   }
 
-  private void addToList(DeniedRequest request, String field, Object item, String pattern) {
+  private void addToList(DeniedRequest request, String field, Object item, Acl acl) {
     edits.grantToTests(request.user(), field, item);
     boolean isTestTopic =
         request.isAboutTopic() && tests.spec().at("topics", request.name()) != null;
-    if (findProductionUser(request).isPresent() && !isTestTopic && !hasRandomTopicName(request)) {
-      edits.grant(request.user(), field, item, permission(request, pattern));
+    if (tests.findProductionUser(request.user()).isEmpty()
+        || isTestTopic
+        || hasRandomTopicName(request)) {
+      return;
+    }
+    Optional<String> streamsId = streams
+        .suggestId(request.user())
+        .filter(id ->
+            StreamsAndConnectAcls.ofStreams(id).stream().anyMatch(each -> each.authorizes(acl)));
+    if (streamsId.isPresent()) {
+      keepDefaultGroup(request.user());
+      edits.grantStreams(request.user(), streamsId.get());
+    } else {
+      edits.grant(request.user(), field, item, acl);
     }
   }
 
@@ -322,18 +379,22 @@ public final class DenialReport {
               .formatted(request.api()));
       return;
     }
-    Map<String, Object> acl = new LinkedHashMap<>();
-    acl.put("operations", List.of(request.yamlOperation()));
-    acl.put("resource", request.yamlResource());
-    if (!isCluster) {
-      acl.put("name", pattern);
-    }
-    addToList(request, UserSpec.ACLS.name(), acl, pattern);
+    addToList(
+        request,
+        UserSpec.ACLS.name(),
+        aclItem(request, List.of(request.yamlOperation()), pattern),
+        permission(request, pattern));
   }
 
-  private Optional<UserSpec> findProductionUser(DeniedRequest request) {
-    return Optional.ofNullable(tests.cluster().spec().value(KafkaSpec.USERS).get(request.user()))
-        .map(Located::value);
+  private static Map<String, Object> aclItem(
+      DeniedRequest request, List<String> operations, String pattern) {
+    Map<String, Object> acl = new LinkedHashMap<>();
+    acl.put("operations", operations);
+    acl.put("resource", request.yamlResource());
+    if (!request.yamlResource().equals(Acl.CLUSTER)) {
+      acl.put("name", pattern);
+    }
+    return acl;
   }
 
   private void help(DeniedRequest request, String text) {

@@ -1,10 +1,12 @@
 package io.github.kafkak3s.operations.denials;
 
 import io.github.kafkak3s.compiler.TeamLimits;
+import io.github.kafkak3s.compiler.cluster.StreamsAndConnectAcls;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
 import io.github.kafkak3s.compiler.spec.TestFile;
+import io.github.kafkak3s.compiler.spec.UserSpec;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.ClientActivity;
@@ -34,7 +36,7 @@ final class SuggestedEdits {
   private static final class Key {
     private final Map<String, Key> children = new LinkedHashMap<>();
     private final Set<Object> items = new LinkedHashSet<>();
-    private String mapValue = "{}";
+    private String value = "{}";
   }
 
   private final KafkaFile file;
@@ -49,7 +51,7 @@ final class SuggestedEdits {
 
   /** Declares a topic in the file for tests. */
   void declareTestTopic(String topic, Optional<ClientActivity.TopicSettings> settings) {
-    key(testFragment, List.of("spec:", "topics:", keyLine(topic))).mapValue =
+    key(testFragment, List.of("spec:", "topics:", keyLine(topic))).value =
         settings.map(SuggestedEdits::topicValue).orElse("{}");
   }
 
@@ -87,7 +89,7 @@ final class SuggestedEdits {
         .findFirst();
     List<String> path = List.of("spec:", "topics:", keyLine(topic));
     if (fragments.values().stream().noneMatch(fragment -> contains(fragment, path))) {
-      key(owner.map(TeamFile::name).orElse(userFile), path).mapValue =
+      key(owner.map(TeamFile::name).orElse(userFile), path).value =
           settings.map(SuggestedEdits::topicValue).orElse(UNKNOWN_SETTINGS);
       if (owner.isEmpty()) {
         blocked.ifPresent(team -> allow(team, IncludeSpec.Allow.TOPICS.name(), topic));
@@ -101,26 +103,40 @@ final class SuggestedEdits {
    * @param acl the ACL that the item grants
    */
   void grant(String user, String field, Object item, Acl acl) {
-    SourceLocation location = file.tree().keyLocationOf("spec", "users", user, field);
-    Optional<TeamFile> team = teamOf(location.file());
-    Optional<String> allowField =
-        team.flatMap(each -> TeamLimits.missingAllowField(file, each.include(), acl));
+    allowForTeam(user, field, acl);
+    Set<Object> items = userField(user, field).items;
+    file.tree()
+        .itemsAt("spec", "users", user, field)
+        .forEach(each -> items.add(YamlTrees.toOrderedTree(each)));
+    items.add(item);
+  }
 
-    allowField.ifPresent(name -> allow(
-        team.orElseThrow(),
-        name,
-        acl.resource().equals("cluster") ? acl.operation() : acl.pattern()));
+  /**
+   * Sets the {@code streams} field of a user, and extends the {@code allow} of its team if
+   * necessary.
+   */
+  void grantStreams(String user, String applicationId) {
+    String field = UserSpec.STREAMS.name();
+    StreamsAndConnectAcls.ofStreams(applicationId).forEach(acl -> allowForTeam(user, field, acl));
+    userField(user, field).value = CommentedYamlWriter.toFlowStyle(applicationId);
+  }
+
+  private void allowForTeam(String user, String field, Acl acl) {
+    String item = acl.resource().equals("cluster") ? acl.operation() : acl.pattern();
+    teamOf(file.tree().keyLocationOf("spec", "users", user, field).file())
+        .ifPresent(team -> TeamLimits.missingAllowField(file, team.include(), acl)
+            .ifPresent(name -> allow(team, name, item)));
+  }
+
+  private Key userField(String user, String field) {
+    SourceLocation location = file.tree().keyLocationOf("spec", "users", user, field);
 
     List<String> path = new ArrayList<>();
     if (location.pointer().startsWith("/environments/")) {
       path.addAll(List.of("environments:", keyLine(file.environment())));
     }
     path.addAll(List.of("spec:", "users:", keyLine(user), keyLine(field)));
-    Set<Object> items = key(location.file(), path).items;
-    file.tree()
-        .itemsAt("spec", "users", user, field)
-        .forEach(each -> items.add(YamlTrees.toOrderedTree(each)));
-    items.add(item);
+    return key(location.file(), path);
   }
 
   /** Repeats the whole {@code allow} section, which is often written on one line. */
@@ -202,7 +218,7 @@ final class SuggestedEdits {
       return "\n" + render(key).indent(2);
     }
     if (key.items.isEmpty()) {
-      return " " + key.mapValue + "\n";
+      return " " + key.value + "\n";
     }
     String list = CommentedYamlWriter.toFlowStyle(List.copyOf(key.items));
     if (list.length() <= MAX_LINE_LENGTH) {

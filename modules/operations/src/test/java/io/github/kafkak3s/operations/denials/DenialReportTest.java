@@ -126,6 +126,17 @@ class DenialReportTest {
   @CsvSource(delimiter = '|', textBlock = """
       CN=billing WRITE Topic placed Produce | writes: [placed]
       shop READ Topic placed Fetch | reads: [placed]
+      shop CREATE Topic placed CreateTopics | remove the code that creates
+      shop CREATE Topic placed CreateTopics | {operations: [create], resource: topic, name: placed}
+      billing CREATE Topic placed CreateTopics | topics: [placed]
+      shop DESCRIBE_CONFIGS Cluster kafka-cluster DescribeConfigs | {operations: [describe-configs], resource: cluster}
+      shop READ Group view-1798712378540 JoinGroup | view-*
+      shop READ Group view.1798712378-0 JoinGroup | view.*
+      shop READ Group view-2026-12-31T10:19:38.540Z JoinGroup | view-*
+      shop READ Group view_20261231-101938 JoinGroup | view_*
+      shop WRITE TransactionalId tx-84512378540123-a InitProducerId | tx-*
+      shop READ Group view-2026-12-31 JoinGroup | groups: [view-2026-12-31]
+      shop READ Group tenant-123456789012 JoinGroup | groups: [tenant-123456789012]
       shop WRITE Topic paid Produce | writes: [placed, paid]
       shop DESCRIBE Topic paid DescribeTopicPartitions | {operations: [describe], resource: topic, name: paid}
       shop READ Group audit JoinGroup | groups: [probe, audit]
@@ -146,13 +157,13 @@ class DenialReportTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       shop ALTER Topic placed CreatePartitions | more partitions
-      shop CREATE Topic placed CreateTopics | remove the code that creates it
       shop ALTER_CONFIGS Topic placed IncrementalAlterConfigs | declare the settings
       shop DESCRIBE Topic old Metadata | state: absent
       shop DESCRIBE Topic shop-totals-changelog Metadata | users.shop.streams
       shop DESCRIBE Topic __consumer_offsets Metadata | cannot be declared
       shop DESCRIBE Group 0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90 FindCoordinator | fixed text
       shop DESCRIBE Group a* FindCoordinator | fixed text
+      shop READ Group 1798712378540 JoinGroup | fixed text
       shop ALTER Cluster kafka-cluster CreateAcls | super user
       billing DESCRIBE Topic placed Metadata | whether the client reads, writes or only describes
       shop DESCRIBE Group audit FindCoordinator | {operations: [describe], resource: group
@@ -217,7 +228,10 @@ class DenialReportTest {
     var compacted = new ClientActivity.TopicSettings(3, Map.of("cleanup.policy", "compact"));
     String report = report(new ClientActivity(denials, Set.of(), Map.of("stock", compacted)), true);
     assertContains("stock: {partitions: 3, config: {cleanup.policy: compact}}", report);
-    assertContains("acls: [{operations: [describe], resource: group, name: audit}]", report);
+    assertContains(
+        "acls: [{operations: [describe], resource: group, name: audit}, {operations: [create], resource: topic, name: stock}]",
+        report);
+    assertContains("remove the code that creates", report);
     assertContains("writes: [placed, stock]", report);
     assertFalse(report.contains("groups:") || report.contains("reads:"), report);
   }
@@ -241,5 +255,78 @@ class DenialReportTest {
     String report = report(new ClientActivity(Set.of(), Set.of(topic), Map.of()), false);
     assertContains("do not exist:\n  " + topic, report);
     assertContains(expected, report);
+  }
+
+  @Test
+  void grantsNoCreationOfAutomaticallyCreatedTopic() {
+    String report = report(
+        denied("shop CREATE Topic placed Metadata"),
+        denied("shop CREATE Topic placed CreateTopics"));
+    assertFalse(report.contains("acls"), report);
+  }
+
+  @Test
+  void keepsTimestampInNameOfDeclaredTopic() throws IOException {
+    Files.writeString(
+        directory.resolve("kafka.yaml"),
+        KAFKA_YAML.replace("old: {state: absent}", "dump-1798712378: {}"));
+    assertContains(
+        "writes: [placed, dump-1798712378]",
+        report(denied("shop WRITE Topic dump-1798712378 Produce")));
+  }
+
+  private String streamsReport(String user, String id, String internalTopic) {
+    Set<DeniedRequest> denials = Set.of(
+        denied(user + " READ Group " + id + " JoinGroup"),
+        denied(user + " WRITE TransactionalId " + id
+            + "-0c7e0a52-6f1b-4c55-9d1e-3b8a1f6e2d90-1 InitProducerId"),
+        denied(user + " CREATE Topic " + id + internalTopic + " CreateTopics"),
+        denied(user + " WRITE Topic " + id + internalTopic + " Produce"));
+    return report(new ClientActivity(denials, Set.of(), Map.of()), true);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      tally | -sums-changelog
+      vote-tally | -KSTREAM-AGGREGATE-STATE-STORE-0000000003-repartition
+      tally.v2 | -KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-0000000014-topic
+      tally | -owners-subscription-registration-topic
+      """)
+  void suggestsStreamsInsteadOfGroupsAndTransactions(String id, String internalTopic) {
+    assertContains(
+        "# kafka.yaml\nspec:\n  users:\n    shop:\n      streams: " + id + "\n\n",
+        streamsReport("shop", id, internalTopic));
+  }
+
+  @Test
+  void pastedStreamsSuggestionKeepsDefaultGroupAndFitsTeamLimits() throws IOException {
+    String report = streamsReport("billing", "tally", "-sums-changelog");
+    assertContains("groups: [billing]\n      streams: tally\n", report);
+    Files.writeString(
+        directory.resolve("billing.yaml"),
+        TEAM_YAML.replace("[placed]", "[placed], groups: [billing], streams: tally"));
+    String allow =
+        report.substring(report.indexOf("allow:\n"), report.lastIndexOf("For the items"));
+    Files.writeString(
+        directory.resolve("kafka.yaml"), KAFKA_YAML.replace("allow: {reads: [placed]}", allow));
+    assertTrue(report().isBlank());
+  }
+
+  @Test
+  void findsStreamsApplicationWhoseGroupIsAlreadyGranted() {
+    assertContains(
+        "billing:\n      streams: billing\n",
+        report(denied("billing DESCRIBE Topic billing-sums-changelog Metadata")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"streams: first, tally", "groups: [], tally-1798712378540"})
+  void suggestsAclForSecondOrGeneratedApplicationId(String field, String id) throws IOException {
+    Files.writeString(
+        directory.resolve("kafka.yaml"), KAFKA_YAML.replace("writes: [placed]", field));
+    String report = streamsReport("shop", id, "-sums-changelog");
+    assertContains(
+        "{operations: [create, read, write, delete], resource: topic, name: tally-*}", report);
+    assertFalse(report.contains("streams:"), report);
   }
 }

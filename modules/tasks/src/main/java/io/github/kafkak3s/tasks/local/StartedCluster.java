@@ -7,13 +7,14 @@ import io.github.kafkak3s.tasks.Project;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Ready brokers, with the sources that they were started from. This class implements only JDK
  * interfaces, because {@code stop} may run in another class loader than {@code start}.
  */
-public final class StartedCluster implements AutoCloseable, BooleanSupplier {
+public final class StartedCluster implements AutoCloseable, Supplier<Optional<String>> {
 
   private final LocalBrokers brokers;
   private final Project project;
@@ -68,9 +69,17 @@ public final class StartedCluster implements AutoCloseable, BooleanSupplier {
     denials.print();
   }
 
-  /** Returns whether the stopped brokers denied a request unexpectedly, or their logs are lost. */
+  /**
+   * Returns advice if the stopped brokers denied a request unexpectedly, or their logs are lost.
+   */
   @Override
-  public boolean getAsBoolean() {
-    return hasUnreadLogs || denials.hasDenials();
+  public Optional<String> get() {
+    if (!hasUnreadLogs && !denials.hasDenials()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isPermissive
+            ? "Paste the lines of the report into your files, run the generate goal, and repeat the build without kafka-k3s.local.permissive"
+            : "If a test expects a denial, list it in expectedDenials as user:type:name");
   }
 }
