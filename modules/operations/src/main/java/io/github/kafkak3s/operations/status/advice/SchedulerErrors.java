@@ -106,7 +106,8 @@ public final class SchedulerErrors {
                           .advice()
                           .edit(
                               "set \"spread\" to \"preferred\" for the node pools",
-                              "make the anti-affinity preferred"))
+                              "make the anti-affinity preferred")
+                      + ". A node with the volumes of several Kafka pods cannot be drained")
               .withRule("KK7006")
               .withQuotedValues(match.group(1))
               .withTraits(Trait.EDITS_MANIFESTS)),
