@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Validates every generated manifest against the strict JSON schemas of seven Kubernetes releases.
+ * Validates the generated manifests against the strict JSON schemas of seven Kubernetes releases.
  *
  * <p>The schemas are not part of this project, so the tests are skipped unless the system property
  * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
@@ -40,12 +40,19 @@ class SchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
 
+  /** The project uses no package that has the schemas of these APIs. */
+  private static final List<String> APIS_WITHOUT_SCHEMA =
+      List.of("monitoring.coreos.com/v1", "traefik.io/v1alpha1");
+
   private final Map<String, Schema> schemasByText = new HashMap<>();
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.compiler.SampleBundles#allBundleDirectories")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.readAll(bundle)) {
+      if (APIS_WITHOUT_SCHEMA.contains(manifest.root().textAt("apiVersion"))) {
+        continue;
+      }
       for (Path release : listReleaseDirectories()) {
         assertEquals(
             List.of(),

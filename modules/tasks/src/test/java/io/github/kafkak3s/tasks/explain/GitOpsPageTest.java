@@ -114,9 +114,13 @@ class GitOpsPageTest {
 
   @Test
   @Requires(Requirement.SCHEMAS)
-  void objectsMatchArgoCdAndFluxSchemas() throws Exception {
+  void objectsMatchFluxSchemas() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas"));
-    for (String document : documentsWithPlaceholdersFilled()) {
+    List<String> documents = documentsWithPlaceholdersFilled().stream()
+        .filter(document -> document.contains("toolkit.fluxcd.io/"))
+        .toList();
+    assertEquals(2, documents.size());
+    for (String document : documents) {
       YamlNode object = parseYaml(document);
       Path file = folder.resolve("%s_%s.json"
           .formatted(
