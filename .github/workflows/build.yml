@@ -195,8 +195,8 @@ jobs:
           kubectl -n kube-system wait --for=jsonpath='{.spec.ports[?(@.name=="kafka")].port}'=9094 service/traefik --timeout=5m
           kubectl -n kube-system rollout status deployment/traefik --timeout=5m
           echo "TRAEFIK_IP=$(kubectl -n kube-system get service traefik -o jsonpath='{.spec.clusterIP}')" >>"$GITHUB_ENV"
-      # The cluster pulls the published apache/kafka image.
+      # The cluster pulls the published apache/kafka image. It has neither Flux nor Argo CD.
       - name: Run the tests, and fail if any is skipped
         env:
           TESTS: ${{ matrix.tests }}
-        run: .ci/e2e --required "-Dtest=$TESTS" "-Dkafka-k3s.e2e.gateway=${TRAEFIK_IP:-}"
+        run: .ci/e2e --required -Dkafka-k3s.e2e.kubectl=true "-Dtest=$TESTS" "-Dkafka-k3s.e2e.gateway=${TRAEFIK_IP:-}"

@@ -57,7 +57,7 @@ class CertManagerE2E {
 
   @Test
   @Order(3)
-  void statusReportsChangedCaUntilSecretsAreUpdated() {
+  void statusReportsChangedCaAndClientsConnectWithUpdatedSecrets() {
     testCluster.runScenario("cert-manager, SCRAM: CA replaced", ExpectedRestarts.none(), () -> {
       testCluster.stopClient(client);
       cluster.renewCa(

@@ -29,6 +29,20 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * reads the whole topic and writes a {@link RecordCounts} to {@code /tmp/answer-N}. N starts at 1.
  */
 public final class ClientProgram {
+  /**
+   * The settings of a producer that retries through any outage. It has one request in flight,
+   * because Kafka accepts any sequence number from a new producer. If Kafka rejects the first batch
+   * and accepts the second, as it can while an ISR recovers, the first batch fails until it
+   * expires.
+   */
+  public static final Map<String, String> PRODUCER_SETTINGS = Map.of(
+      "acks",
+      "all",
+      "delivery.timeout.ms",
+      "3600000",
+      "max.in.flight.requests.per.connection",
+      "1");
+
   static final String TOPIC = "drill";
   static final long LOGGED_PAUSE_MILLIS = 2000;
 
@@ -77,11 +91,8 @@ public final class ClientProgram {
    * retries with a new producer.
    */
   private void produceUntilSendFails() throws InterruptedException {
-    Properties options = clientPropertiesWith(
-        Map.of("acks", "all", "delivery.timeout.ms", "3600000", "metadata.max.age.ms", "30000"));
-    // Kafka accepts any sequence number from a new producer. If it rejects the first batch and
-    // accepts the second, as it can while an ISR recovers, the first batch fails until it expires.
-    options.put("max.in.flight.requests.per.connection", "1");
+    Properties options = clientPropertiesWith(PRODUCER_SETTINGS);
+    options.put("metadata.max.age.ms", "30000");
     KafkaProducer<String, String> producer =
         new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
     try {

@@ -11,23 +11,25 @@ import java.util.TreeSet;
  *
  * @param podsRestartingOnce the pods that restart exactly once
  * @param unconstrainedPods the pods that may restart any number of times
+ * @param isRollingUpdate whether clients must keep writing during the restarts
  */
-record ExpectedRestarts(Set<String> podsRestartingOnce, Set<String> unconstrainedPods) {
+record ExpectedRestarts(
+    Set<String> podsRestartingOnce, Set<String> unconstrainedPods, boolean isRollingUpdate) {
   static ExpectedRestarts none() {
     return onceEach();
   }
 
   static ExpectedRestarts onceEach(String... pods) {
-    return new ExpectedRestarts(Set.of(pods), Set.of());
+    return new ExpectedRestarts(Set.of(pods), Set.of(), false);
   }
 
-  /** Expects one restart of each pod in a three-pod pool. */
+  /** Expects one restart of each pod in a three-pod pool, without a long write pause. */
   static ExpectedRestarts rolling() {
-    return onceEach("kafka-0", "kafka-1", "kafka-2");
+    return new ExpectedRestarts(Set.of("kafka-0", "kafka-1", "kafka-2"), Set.of(), true);
   }
 
   ExpectedRestarts ignoringRestartsOf(String... pods) {
-    return new ExpectedRestarts(podsRestartingOnce, Set.of(pods));
+    return new ExpectedRestarts(podsRestartingOnce, Set.of(pods), isRollingUpdate);
   }
 
   /** Describes each pod whose restart count differs from the expected count. */

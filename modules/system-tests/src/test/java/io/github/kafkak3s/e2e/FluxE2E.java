@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Deploys three nodes with TLS, the restarter and the admission policy through Flux. */
 @OnCluster
+@Tag(Lab.TAG)
 @Requires(Requirement.FLUX)
 class FluxE2E {
   @RegisterExtension
@@ -23,7 +25,7 @@ class FluxE2E {
   @Order(10)
   void deploysClusterOnFirstApply() {
     testCluster.runScenario("Flux: first apply", ExpectedRestarts.none(), () -> {
-      testCluster.deployWithGitOps();
+      testCluster.deployWithFlux();
       testCluster.writeKafkaYaml(
           """
           version: %s
@@ -72,24 +74,27 @@ class FluxE2E {
   @Test
   @Order(35)
   void startsClusterThatKubectlHasStopped() {
-    testCluster.runScenario("Flux: stopped with kubectl", ExpectedRestarts.rolling(), () -> {
-      TestProject project = testCluster.project();
-      flux().setSuspended(true);
-      project.addSpecFields("stopped: true");
-      project.mvn("generate");
-      flux().push();
-      project.sh("kubectl apply -k deploy/kafka").outputOrFail();
-      testCluster.awaitStop();
+    testCluster.runScenario(
+        "Flux: stopped with kubectl",
+        ExpectedRestarts.onceEach("kafka-0", "kafka-1", "kafka-2"),
+        () -> {
+          TestProject project = testCluster.project();
+          flux().setSuspended(true);
+          project.addSpecFields("stopped: true");
+          project.mvn("generate");
+          flux().push();
+          project.sh("kubectl apply -k deploy/kafka").outputOrFail();
+          testCluster.awaitStop();
 
-      // Flux returns only for the next commit, so it never applies the stop.
-      project.replaceInKafkaYaml("stopped: true", "");
-      project.mvn("generate");
-      String revision = flux().push();
-      flux().setSuspended(false);
+          // Flux returns only for the next commit, so it never applies the stop.
+          project.replaceInKafkaYaml("stopped: true", "");
+          project.mvn("generate");
+          String revision = flux().push();
+          flux().setSuspended(false);
 
-      flux().awaitApplied(revision);
-      testCluster.awaitHealthyStatus();
-    });
+          flux().awaitApplied(revision);
+          testCluster.awaitHealthyStatus();
+        });
   }
 
   @Test

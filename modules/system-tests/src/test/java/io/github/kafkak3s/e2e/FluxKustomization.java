@@ -55,7 +55,13 @@ final class FluxKustomization implements GitOpsTool {
 
   /** Commits the project, publishes the commit, and returns its revision in Flux's format. */
   String push() {
-    String commit = project.commit();
+    project.commit();
+    return publishHead();
+  }
+
+  /** Publishes the latest commit, and returns its revision in Flux's format. */
+  String publishHead() {
+    String commit = sh("git rev-parse HEAD").strip();
     if (!isCreated) {
       applyExplainedObjects();
       isCreated = true;

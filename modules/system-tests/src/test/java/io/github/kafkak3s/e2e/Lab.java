@@ -1,11 +1,15 @@
 package io.github.kafkak3s.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.loopback.Runbook;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -15,8 +19,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * runs on three nodes. A fourth node keeps its power, and runs the clients.
  */
 final class Lab implements BeforeAllCallback, AfterAllCallback {
+  /** The JUnit tag of the classes that cannot run on another cluster. */
+  static final String TAG = "lab";
+
   static final List<Integer> KAFKA_NODES = List.of(1, 2, 3);
 
+  static final List<Integer> ALL_NODES = List.of(1, 2, 3, 4);
   static final int SERVER_NODE = 1;
   static final int CLIENT_NODE = 4;
 
@@ -25,6 +33,7 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
   private final TestCluster testCluster;
   private final boolean hasOneServer;
   private boolean isInUse;
+  private Path stateDirectory;
 
   /**
    * Creates the extension for three K3s servers, so that kubectl works while any node is off. It
@@ -46,29 +55,39 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    open();
+  }
+
+  /** Adds the clients' node. */
+  void open() {
     assumeTrue(
         sh("kubectl config current-context").strip().equals("lab"),
         "only tools/lab can cut the power of its nodes");
     isInUse = true;
+    stateDirectory =
+        Path.of(sh(". " + SCRIPTS + "/env; echo \"$LAB_CACHE/state\"").strip());
     node(CLIENT_NODE, "start");
     Wait.until(
         "the clients' node has joined", () -> !sh("kubectl cordon node-4").isEmpty());
     if (!sh("kubectl get node node-4 -o jsonpath={.status.images}").contains("apache/kafka")) {
-      sh(SCRIPTS + "/image load");
+      run("image load");
     }
     if (!hasOneServer) {
-      sh(SCRIPTS + "/control-plane servers 3");
-      // As docs/running.md advises. A single replica on a node that stays off blocks all lookups.
-      sh("kubectl -n kube-system scale deployment coredns --replicas=2");
+      setServerCount(3);
     }
   }
 
   @Override
   public void afterAll(ExtensionContext context) {
+    close();
+  }
+
+  /** Boots all nodes, and returns to one server with one CoreDNS pod. */
+  void close() {
     if (isInUse) {
       boot(KAFKA_NODES);
       node(CLIENT_NODE, "connect");
-      sh(SCRIPTS + "/control-plane servers 1");
+      run("control-plane servers 1");
       runOnlyCoreDnsPodOn(SERVER_NODE);
     }
   }
@@ -90,9 +109,26 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
         """.formatted(number));
   }
 
-  /** Builds crictl, which {@link #runOnNode} can then use. */
-  void installCrictl() {
-    sh(SCRIPTS + "/addon crictl");
+  /** Sets the number of K3s servers, and runs two CoreDNS replicas as docs/running.md advises. */
+  void setServerCount(int servers) {
+    Wait.until(
+        "all nodes are ready",
+        () -> !sh("kubectl wait --for=condition=Ready nodes --all").isEmpty());
+    run("control-plane servers " + servers);
+    if (servers == 1) {
+      sh("set -e\n"
+          + assertDoesNotThrow(() -> Runbook.of("docs/running.md")).findBlock("nodeAffinity"));
+      return;
+    }
+    // Scaling up from one pod spreads the pods, which a rollout does not guarantee.
+    runOnlyCoreDnsPodOn(SERVER_NODE);
+    sh("kubectl -n kube-system scale deployment coredns --replicas=2");
+    sh("kubectl -n kube-system rollout status deployment coredns");
+  }
+
+  /** Runs a command line that starts with the name of a script in tools/lab. */
+  void run(String command) {
+    sh(SCRIPTS + "/" + command);
   }
 
   /** Runs a shell script as root on a node, without the API server, and returns its output. */
@@ -112,8 +148,38 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
         .outputOrFail();
   }
 
-  void cutPowerOf(int number) {
-    sh(SCRIPTS + "/power-cut " + number);
+  /** Runs a Bash command line as root beside a process in Kafka's image, and returns its output. */
+  String runInContainer(int number, String pid, String line) {
+    return runOnNode(
+        number,
+        "nsenter --target " + pid + " --mount --uts --net --pid /usr/bin/env -i"
+            + " PATH=/opt/java/openjdk/bin:/usr/bin:/bin KAFKA_JVM_PERFORMANCE_OPTS=-XX:TieredStopAtLevel=1"
+            + " bash -c '" + line.replace("'", "'\\''") + "'");
+  }
+
+  /** Returns the process directories in a node's /proc. A stopped node has none. */
+  List<Path> processesOf(int number) {
+    Command.Result root = testCluster.project().sh(SCRIPTS + "/node " + number + " root");
+    return root.status() == 0 ? list(Path.of(root.output().strip(), "proc"), "[0-9]*") : List.of();
+  }
+
+  Path podLogsOf(int number) {
+    return stateDirectory.resolve("node-" + number + "/var/log/pods");
+  }
+
+  /** Returns the sorted entries that match a glob, or none if the directory has just vanished. */
+  static List<Path> list(Path directory, String glob) {
+    String[] names = directory.toFile().list();
+    if (names == null) {
+      return List.of();
+    }
+    PathMatcher matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);
+    return Stream.of(names)
+        .map(Path::of)
+        .filter(matcher::matches)
+        .sorted()
+        .map(directory::resolve)
+        .toList();
   }
 
   /** Creates pods on the clients' node, and waits until they have been scheduled. */
@@ -133,7 +199,7 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
 
   /** Cuts the power of the Kafka nodes, which lose all unsynced writes. */
   void cutPower() {
-    sh(SCRIPTS + "/power-cut 1 2 3");
+    run("power-cut 1 2 3");
   }
 
   void boot(List<Integer> nodes) {
@@ -142,30 +208,7 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
 
   /** Runs a command of {@code tools/lab/node}. */
   void node(int number, String command) {
-    sh(SCRIPTS + "/node " + number + " " + command);
-  }
-
-  /** Runs an action while the clients cannot reach Kafka. */
-  void withoutClients(Runnable action) {
-    node(CLIENT_NODE, "disconnect");
-    action.run();
-    node(CLIENT_NODE, "connect");
-  }
-
-  /** Returns the names of the brokers' and controllers' pods on some nodes. */
-  String[] kafkaPodsOn(List<Integer> nodes) {
-    List<String> names = nodes.stream().map(number -> "node-" + number).toList();
-    return testCluster.namespace().list("pods").stream()
-        .filter(pod -> pod.at("/metadata/labels").has("kafka-k3s/node"))
-        .filter(pod -> names.contains(pod.at("/spec/nodeName").asString()))
-        .map(pod -> pod.at("/metadata/name").asString())
-        .toArray(String[]::new);
-  }
-
-  int nodeOf(String pod) {
-    String name =
-        testCluster.namespace().kubectl("get", "pod", pod, "-o=jsonpath={.spec.nodeName}");
-    return Integer.parseInt(name.substring("node-".length()));
+    run("node " + number + " " + command);
   }
 
   private String sh(String line) {

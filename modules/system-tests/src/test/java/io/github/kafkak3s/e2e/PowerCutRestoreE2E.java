@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * so the restore must do that itself.
  */
 @OnCluster
+@Tag(Lab.TAG)
 class PowerCutRestoreE2E {
   @RegisterExtension
   @Order(1)
@@ -39,7 +41,8 @@ class PowerCutRestoreE2E {
       Instant before = backups.backUp("kafka-0", "kafka-1", "kafka-2");
       testCluster.namespace().kubectl("delete", "pod", writer);
       backups.runKafkaTopics("--delete --topic '" + String.join("|", TOPICS) + "'");
-      new PowerCuts(testCluster, lab).syncDisks();
+      KAFKA_NODES.forEach(
+          node -> lab.runOnNode(node, "sync -f /var/lib/rancher/k3s /var/lib/kubelet"));
       testCluster.project().addSpecFields("restore: {before: %s}".formatted(before));
       testCluster.deploy();
 

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the runbooks for the declared volume of one agent of the lab, under Argo CD. */
 @OnCluster
+@Tag(Lab.TAG)
 class RebuildAgentE2E {
   private static final String VOLUME_FILE = "deploy/kafka/kafka-2.data-persistentvolume.yaml";
 

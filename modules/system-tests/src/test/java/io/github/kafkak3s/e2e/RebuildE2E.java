@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * lab. Each test forms one cluster, and can run without the other.
  */
 @OnCluster
+@Tag(Lab.TAG)
 @Requires(Requirement.FLUX)
 class RebuildE2E {
   private static final String NAMESPACE = "drill-lost-server";

@@ -89,7 +89,9 @@ class RestarterPoolsE2E {
   @Order(60)
   void stopsAndStartsCluster() {
     testCluster.runScenario(
-        "restarter: the cluster is stopped and started", ExpectedRestarts.rolling(), () -> {
+        "restarter: the cluster is stopped and started",
+        ExpectedRestarts.onceEach("kafka-0", "kafka-1", "kafka-2"),
+        () -> {
           testCluster.project().addSpecFields("stopped: true");
           testCluster.deploy();
           testCluster.awaitStop();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.faults.schedule.ActiveFaults;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,6 +78,11 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
+    open();
+  }
+
+  /** Creates the project, and reserves the namespace. */
+  void open() throws IOException {
     String kubeconfig = System.getenv().getOrDefault("KUBECONFIG", "");
     assertTrue(
         !kubeconfig.isBlank(),
@@ -110,6 +116,11 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) throws IOException {
+    close();
+  }
+
+  /** Prints the results, and deletes the namespaces. */
+  void close() throws IOException {
     if (namespaces.isEmpty()) {
       return;
     }
@@ -132,8 +143,9 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   /**
    * Runs a scenario, waits for the rollout, collects the clients' counts, and adds a row to the
-   * result table. Fails if a record is lost, a wait times out, or the restarts differ from the
-   * expected restarts. After a failure, the remaining tests in the class are skipped.
+   * result table. Fails if a record is lost, a rolling update stops writes, a wait times out, or
+   * the restarts differ from the expected restarts. After a failure, the remaining tests in the
+   * class are skipped.
    *
    * @return the combined count of all clients for this scenario
    */
@@ -151,6 +163,11 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
       row = ResultTable.formatRow(name, Duration.between(start, Instant.now()), count);
       assertTrue(count.acknowledged() > 0, "no client has written");
       assertEquals(0, count.lost(), "acknowledged records that were not read back");
+      if (expectedRestarts.isRollingUpdate()) {
+        assertTrue(
+            count.pauseMillis() <= ActiveFaults.ROLLING_UPDATE_LIMIT.toMillis(),
+            "the rolling update paused writes for " + count.pauseMillis() + " ms");
+      }
       awaitRollout();
       assertEquals(Set.of(), expectedRestarts.violations(history.takeRestarts()));
       return count;
@@ -232,14 +249,23 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   /**
-   * Makes all later deployments commits that Flux or Argo CD applies. If the run has neither, they
-   * still use kubectl.
+   * Makes all later deployments commits that Flux or Argo CD applies. Fails if the run has neither,
+   * unless it has chosen kubectl explicitly.
    */
   void deployWithGitOps() {
     gitOps = FluxKustomization.createIfConfigured(project, namespaceName)
         .or(() -> ArgoApplication.createIfConfigured(project, namespaceName));
+    assertTrue(
+        gitOps.isPresent() || Boolean.getBoolean("kafka-k3s.e2e.kubectl"),
+        "This test deploys through GitOps. Set kafka-k3s.e2e.flux or kafka-k3s.e2e.argocd, or set kafka-k3s.e2e.kubectl to run it without GitOps");
     System.out.println(namespaceName + " is deployed with "
         + gitOps.map(tool -> tool.getClass().getSimpleName()).orElse("kubectl"));
+  }
+
+  /** Makes all later deployments commits that Flux applies. */
+  void deployWithFlux() {
+    deployWithGitOps();
+    assertTrue(flux().isPresent(), "This test needs Flux. Set kafka-k3s.e2e.flux");
   }
 
   /** Returns the cluster's Application, or empty if Argo CD does not deploy the cluster. */
@@ -281,21 +307,6 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         ClientDeployment.start(project, namespace, "client-" + startedClients, secret);
     clients.add(client);
     return client;
-  }
-
-  /** Starts a program that answers count requests like {@link ClientProgram}. */
-  void startClient(String secret, Class<?> program) {
-    startedClients++;
-    clients.add(
-        ClientDeployment.start(project, namespace(), "client-" + startedClients, secret, program));
-  }
-
-  /** Deletes a client that is expected to have lost records, and returns its final count. */
-  RecordCounts abandonClient(ClientDeployment client) {
-    RecordCounts counts = client.takeRecordCounts();
-    clients.remove(client);
-    client.delete();
-    return counts;
   }
 
   /** Starts a client for the default plaintext listener. */
@@ -367,10 +378,25 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    * rollout.
    */
   void awaitRollout() {
+    awaitReady("statefulsets,deployments,pods");
+  }
+
+  /** Like {@link #awaitRollout}, but ignores the pods of Jobs, which can fail during an outage. */
+  void awaitRolloutOfWorkloads() {
+    awaitReady("statefulsets,deployments");
+  }
+
+  /** Waits for the first rollout, and fails if a Kafka pod has restarted. */
+  void awaitRolloutWithoutRestarts() {
+    awaitRollout();
+    assertEquals(Set.of(), ExpectedRestarts.none().violations(history.takeRestarts()));
+  }
+
+  private void awaitReady(String kinds) {
     Set<List<String>> seen = new HashSet<>();
     while (!seen.contains(List.<String>of())) {
       Wait.until("all pods are up to date and ready", () -> {
-        List<String> pending = listUnreadyObjects();
+        List<String> pending = listUnreadyObjects(kinds);
         assertTrue(seen.add(pending), () -> "still pending: " + pending);
         return true;
       });
@@ -384,8 +410,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         () -> kubectl("get pods -l kafka-k3s/cluster=kafka -o name").isEmpty());
   }
 
-  private List<String> listUnreadyObjects() {
-    List<JsonNode> objects = namespace().list("statefulsets,deployments,pods");
+  private List<String> listUnreadyObjects(String kinds) {
+    List<JsonNode> objects = namespace().list(kinds);
     assertFalse(objects.isEmpty(), "there are no workloads");
     history.observe(objects);
     return objects.stream()

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Polls until a condition holds, so that end-to-end tests do not depend on timing. */
@@ -16,6 +19,23 @@ final class Wait {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private Wait() {}
+
+  /** Repeats a query until none of its assertions or commands fails, and returns its result. */
+  static <T> T forResult(String state, Supplier<T> query) {
+    List<T> results = new ArrayList<>();
+    until(state, () -> results.add(query.get()));
+    return results.get(0);
+  }
+
+  /** Lets time pass, for a test in which the duration is the input. */
+  static void sleep(Duration duration) {
+    try {
+      Thread.sleep(duration.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
 
   /**
    * Waits until a condition holds. If an assertion or a command inside the condition fails, the

@@ -1,31 +1,128 @@
 package io.github.kafkak3s.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.faults.schedule.Schedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The GitHub workflow selects tests by name, so a test that no job selects never runs. */
+/**
+ * Compares the tests that the scripts select by name with the existing tests and with the manual.
+ */
 class WorkflowTest {
   private static final String WORKFLOW = ".github/workflows/build.yml";
-
-  /** These classes control the disks or the Flux of tools/lab, so they cannot run on k3d. */
-  private static final List<String> LAB_ONLY_PREFIXES =
-      List.of("Flux", "HungDisk", "LostServer", "PowerCut", "Rebuild");
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\|[^|]+\\| (every commit|on request|never) \\|(.*)\\|$");
 
   @Test
-  void workflowRunsEveryEndToEndClassOnce() throws IOException {
-    assertEquals(endToEndClasses(), classesInWorkflow(), "Update the matrix in " + WORKFLOW);
+  void workflowRunsEveryEndToEndClassThatNeedsNoLab() throws IOException, ClassNotFoundException {
+    List<String> portable = new ArrayList<>();
+    for (String name : endToEndClasses()) {
+      if (!hasTag(name, Lab.TAG)) {
+        portable.add(name);
+      }
+    }
+    assertEquals(portable, classesInWorkflow(), "Update the matrix in " + WORKFLOW);
+  }
+
+  @Test
+  void manualListsEveryEndToEndClassAndSchedule() throws IOException {
+    Set<String> unlisted = new TreeSet<>(endToEndClasses());
+    unlisted.addAll(Schedule.names());
+    unlisted.removeAll(testsInManual().keySet());
+    assertEquals(Set.of(), unlisted, "Update the table in docs/compatibility.md");
+  }
+
+  @Test
+  void manualClaimsEveryCommitExactlyForTestsThatCiRuns() throws IOException {
+    for (Map.Entry<String, String> test : testsInManual().entrySet()) {
+      assertEquals(
+          runsInCi(test.getKey()) ? "every commit" : "on request", test.getValue(), test.getKey());
+    }
+  }
+
+  /** Returns the frequency that the table claims for each test, schedule and script. */
+  private static Map<String, String> testsInManual() throws IOException {
+    Map<String, String> tests = new TreeMap<>();
+    Matcher row = ROW.matcher(read("docs/compatibility.md"));
+    while (row.find()) {
+      List<String> names = Pattern.compile("`([^`]+)`")
+          .matcher(row.group(2))
+          .results()
+          .map(name -> name.group(1))
+          .toList();
+      assertEquals(row.group(1).equals("never"), names.isEmpty(), row.group());
+      names.forEach(name -> assertNull(tests.put(name, row.group(1)), name));
+    }
+    return tests;
+  }
+
+  /** Returns whether .ci/run runs a test, a schedule or a script. Fails if it does not exist. */
+  private static boolean runsInCi(String name) throws IOException {
+    String scripts = read(".ci/run") + read(".ci/checks");
+    if (Schedule.names().contains(name)) {
+      return name.equals(FaultsE2E.DEFAULT_SCHEDULE) && runsInCi("FaultsE2E");
+    }
+    if (endToEndClasses().contains(name.replaceFirst("#.*", ""))) {
+      return Pattern.compile("(?m)^e2e_tests='(.*,)?" + name + "[,']")
+          .matcher(scripts)
+          .find();
+    }
+    if (name.endsWith("Test")) {
+      // Both tiers run in CI, and any other tag excludes a test.
+      return !Pattern.compile("@Tag\\(\"(?!slow)").matcher(sourceOf(name)).find();
+    }
+    assertTrue(Files.exists(CaseFiles.repositoryRoot().resolve(name)), name + " does not exist");
+    if (name.startsWith("src/it/")) {
+      return !Pattern.compile("<builds.excluded>.*" + name.substring("src/it/".length()))
+          .matcher(read("kafka-k3s-maven-plugin/pom.xml"))
+          .find();
+    }
+    return Pattern.compile("(?m)^" + Pattern.quote(name)).matcher(scripts).find();
+  }
+
+  private static String sourceOf(String testClass) throws IOException {
+    for (Path module : CaseFiles.moduleDirectories()) {
+      try (Stream<Path> files = Files.walk(module.resolve("src"))) {
+        Optional<Path> source =
+            files.filter(file -> file.endsWith(testClass + ".java")).findFirst();
+        if (source.isPresent()) {
+          return Files.readString(source.get());
+        }
+      }
+    }
+    throw new AssertionError(testClass + " does not exist");
+  }
+
+  private static boolean hasTag(String endToEndClass, String tag) throws ClassNotFoundException {
+    Class<?> type =
+        Lab.class.getClassLoader().loadClass(Lab.class.getPackageName() + "." + endToEndClass);
+    return Stream.of(type.getAnnotationsByType(Tag.class))
+        .anyMatch(each -> each.value().equals(tag));
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(CaseFiles.repositoryRoot().resolve(file));
   }
 
   @Test
@@ -43,7 +140,6 @@ class WorkflowTest {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith("E2E.java"))
-          .filter(name -> LAB_ONLY_PREFIXES.stream().noneMatch(name::startsWith))
           .map(name -> name.replace(".java", ""))
           .sorted()
           .toList();
@@ -59,7 +155,7 @@ class WorkflowTest {
 
   /** Returns the value of {@code -Dtest} in each shard of a job. */
   private static List<String> shardsOf(String job) throws IOException {
-    String text = Files.readString(CaseFiles.repositoryRoot().resolve(WORKFLOW));
+    String text = read(WORKFLOW);
     return YamlReader.readSingleDocument(WORKFLOW, text, YamlLimits.MANIFESTS, new Findings())
         .orElseThrow()
         .scalarsAt("jobs", job, "strategy", "matrix", "tests")

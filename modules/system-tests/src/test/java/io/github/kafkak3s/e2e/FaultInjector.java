@@ -1,0 +1,118 @@
+package io.github.kafkak3s.e2e;
+
+import io.github.kafkak3s.faults.history.Event.Disturbance;
+import io.github.kafkak3s.faults.history.Event.PauseLimit;
+import io.github.kafkak3s.faults.history.Event.Recovered;
+import io.github.kafkak3s.faults.history.Event.RestartsAllowed;
+import io.github.kafkak3s.faults.history.HistoryFile;
+import io.github.kafkak3s.faults.schedule.ActiveFaults;
+import io.github.kafkak3s.faults.schedule.Fault;
+import io.github.kafkak3s.faults.schedule.Step;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Starts and repairs faults on the lab, and records the pauses and restarts that they explain. */
+final class FaultInjector {
+  private final FaultSite site;
+  private final HistoryFile history;
+  private final String prefix;
+  private final ActiveFaults active = new ActiveFaults();
+  private long recordedLimit = PauseLimit.NONE;
+
+  FaultInjector(FaultSite site, HistoryFile history, String prefix) {
+    this.site = site;
+    this.history = history;
+    this.prefix = prefix;
+  }
+
+  void inject(Fault fault, Step step) {
+    long now = System.currentTimeMillis();
+    // A broker shuts down only if the disks of other brokers respond.
+    boolean allDisksHang = fault == Fault.HANG && step.nodes().containsAll(Lab.KAFKA_NODES);
+    Set<String> commands = new LinkedHashSet<>();
+    for (int node : step.nodes()) {
+      String label = (fault.keyword() + " " + node + " " + step.otherArguments()).strip();
+      commands.add(fault
+          .command()
+          .replace(
+              "$nodes", step.nodes().stream().map(String::valueOf).collect(Collectors.joining(" ")))
+          .replace("$node", Integer.toString(node))
+          .replace("$arguments", argumentsOf(fault, node, step.otherArguments())));
+      active.add(new ActiveFaults.Active(fault, node, label, now));
+      history.append(new RestartsAllowed(now, node, allDisksHang ? 0 : fault.restarts()));
+      if (fault.repairCommand().isEmpty()) {
+        history.append(new Disturbance(now, now, label, false));
+      }
+    }
+    recordLimit();
+    commands.forEach(site.lab()::run);
+  }
+
+  private String argumentsOf(Fault fault, int node, String arguments) {
+    return switch (fault) {
+      case CLOCK -> Long.toString(Step.parseDuration(arguments).toSeconds());
+      case DAMAGE -> locateDamage(site.brokerOn(node), arguments);
+      default -> arguments;
+    };
+  }
+
+  /** Returns the file and the position for damage in the oldest segment of a replica. */
+  private String locateDamage(KafkaProcess broker, String arguments) {
+    String[] partitionAndField = arguments.split(" ", 2);
+    Path segment = new ReplicaFiles(broker.replicaDirectory(prefix + partitionAndField[0]))
+        .segments()
+        .get(0);
+    String file = broker.pathOnNode(segment);
+    int batch = ReplicaFiles.positionOfSecondBatch(segment);
+    return switch (partitionAndField[1]) {
+      // The length follows the base offset, and the first value is longer than 1,000 bytes.
+      case "length" -> file + " " + (batch + Long.BYTES);
+      case "value" -> file + " " + (batch + 1000);
+      default -> file.replace(".log", ".timeindex") + " zero";
+    };
+  }
+
+  /** Repairs all faults of some nodes. The latest fault of each node is repaired first. */
+  void repair(List<Integer> nodes) {
+    List<ActiveFaults.Active> faults = new ArrayList<>(active.all());
+    faults.removeIf(each -> !nodes.contains(each.node()));
+    faults.sort(Comparator.comparingLong(ActiveFaults.Active::since).reversed());
+    for (ActiveFaults.Active each : faults) {
+      history.append(new Disturbance(
+          System.currentTimeMillis(),
+          each.since(),
+          each.label(),
+          each.fault().effect() == Fault.Effect.OUTAGE));
+      active.remove(each);
+      site.lab()
+          .run(each.fault()
+              .repairCommand()
+              .orElseThrow()
+              .replace("$node", Integer.toString(each.node())));
+    }
+    recordLimit();
+  }
+
+  void waivePromise() {
+    active.waivePromise();
+    recordLimit();
+  }
+
+  void markRecovered() {
+    history.append(new Recovered(System.currentTimeMillis()));
+    active.markRecovered();
+    recordLimit();
+  }
+
+  private void recordLimit() {
+    if (recordedLimit != active.pauseLimitMillis()) {
+      recordedLimit = active.pauseLimitMillis();
+      history.append(new PauseLimit(System.currentTimeMillis(), recordedLimit));
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.github.kafkak3s.e2e;
+
+import io.github.kafkak3s.faults.schedule.Schedule;
+import io.github.kafkak3s.loopback.Runbook;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+/** The lab with a cluster that Flux has deployed for the fault test. */
+final class FaultSite {
+  private static final String CHECKLIST = "checklist";
+  private static final String RELEASED = "released/";
+
+  private final String name;
+  private final TestCluster cluster;
+  private final Lab lab;
+  private TestNamespace clientNamespace;
+  private boolean isReusable;
+  private int runs;
+
+  /** Takes {@code checklist}, {@code released/<case>}, or the name of a file in faults/clusters. */
+  FaultSite(String name) {
+    this.name = name;
+    this.cluster = TestCluster.inNamespace("drill-" + name.replace(RELEASED, ""));
+    this.lab = Lab.withOneServer(cluster);
+  }
+
+  void deploy() throws IOException {
+    cluster.open();
+    lab.open();
+    cluster.deployWithFlux();
+    clientNamespace = cluster.createNamespace("shop");
+    if (name.startsWith(RELEASED)) {
+      project().copyReleasedCase(name.substring(RELEASED.length()));
+    } else {
+      project()
+          .write(
+              "kafka.yaml",
+              name.equals(CHECKLIST)
+                  ? prepareChecklist()
+                  : Files.readString(
+                      Schedule.DIRECTORY.resolveSibling("clusters").resolve(name + ".yaml")));
+      project().mvn("generate");
+    }
+    project().mvn("secrets");
+    cluster.applyManifests();
+    sh("kubectl create -f target/kafka-k3s/secrets/kafka");
+    if (name.equals(CHECKLIST)) {
+      sh("kubectl create -f " + BackupFixture.STORAGE_FILE);
+    }
+    lab.setServerCount(1);
+    cluster.awaitRolloutWithoutRestarts();
+    isReusable = true;
+  }
+
+  /** Provides the checklist's directories and backup storage, and returns its kafka.yaml. */
+  private String prepareChecklist() throws IOException {
+    TestNamespace storage = lab.onClientNode(new BackupFixture(cluster)::startStorage);
+    for (int node : Lab.KAFKA_NODES) {
+      lab.runOnNode(
+          node,
+          "rm -rf /mnt/kafka/%1$s; mkdir -p /mnt/kafka/%1$s/data-kafka-%2$s; sync -f /mnt/kafka"
+              .formatted(namespace().name(), node - 1));
+    }
+    String file = Runbook.inLanguage("docs/production.md", "yaml")
+        .findBlock(
+            "kind: KafkaCluster",
+            "namespace: kafka",
+            "namespace: " + namespace().name(),
+            "namespace: shop",
+            "namespace: " + clientNamespace.name(),
+            "https://s3.example.com",
+            "http://s3." + storage.name() + ".svc:9000",
+            "secret: backup-storage",
+            "secret: storage",
+            // The workload creates its own topics.
+            "writes: [orders.placed]",
+            "superUser: true",
+            "replicas: 3\n",
+            "replicas: 3\n      jvmOptions: [\"-XX:TieredStopAtLevel=1\"]\n",
+            // The storage without TLS and the superuser are warnings.
+            "failOn: warning",
+            "failOn: error");
+    // The lab has neither the exporter's image nor the Prometheus Operator.
+    return file.replaceFirst("(?m)^  metrics:.*\n(    .*\n)+", "");
+  }
+
+  boolean canRun(Schedule schedule) {
+    return isReusable && schedule.cluster().equals(name);
+  }
+
+  /** Makes the next schedule deploy a new cluster. */
+  void retire() {
+    isReusable = false;
+  }
+
+  /** Returns a prefix for topics that no earlier schedule has used on this cluster. */
+  String nextTopicPrefix() {
+    runs++;
+    return "run" + runs + ".";
+  }
+
+  void delete() throws IOException {
+    lab.close();
+    cluster.close();
+    if (name.equals(CHECKLIST) && !namespace().exists()) {
+      sh(
+          "for file in deploy/kafka/*-persistentvolume.yaml; do kubectl delete --ignore-not-found -f $file; done");
+    }
+  }
+
+  /** Returns the running Kafka nodes on some of the lab's nodes. */
+  List<KafkaProcess> kafkaOn(List<Integer> nodes) {
+    return nodes.stream()
+        .flatMap(node -> KafkaProcess.findOn(lab, node).stream())
+        .toList();
+  }
+
+  /** Returns the broker on a node, or fails if it is not running. */
+  KafkaProcess brokerOn(int node) {
+    return kafkaOn(List.of(node)).stream()
+        .filter(kafka -> kafka.hasRole("broker"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("No broker runs on node-" + node));
+  }
+
+  /** Returns the Kafka node with an id, or fails if it is not running. */
+  KafkaProcess kafkaWithId(int id) {
+    return kafkaOn(Lab.ALL_NODES).stream()
+        .filter(kafka -> kafka.id() == id)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("Kafka node " + id + " is not running"));
+  }
+
+  String sh(String line) {
+    return project().sh(line).outputOrFail();
+  }
+
+  TestCluster cluster() {
+    return cluster;
+  }
+
+  Lab lab() {
+    return lab;
+  }
+
+  TestProject project() {
+    return cluster.project();
+  }
+
+  TestNamespace namespace() {
+    return cluster.namespace();
+  }
+
+  TestNamespace clientNamespace() {
+    return clientNamespace;
+  }
+}

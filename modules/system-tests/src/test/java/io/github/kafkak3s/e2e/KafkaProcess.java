@@ -1,0 +1,90 @@
+package io.github.kafkak3s.e2e;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A running Kafka node, which a test reaches through the process table of a lab node, without the
+ * API server.
+ *
+ * @param process the directory of the process in the node's /proc, as the host sees it
+ */
+record KafkaProcess(Lab lab, int node, Path process, Properties config) {
+  private static final Pattern CONFIG_FILE =
+      Pattern.compile("^[^\0]*java\0.*\0kafka\\.Kafka\0/([^\0]+)");
+
+  static List<KafkaProcess> findOn(Lab lab, int node) {
+    List<KafkaProcess> found = new ArrayList<>();
+    for (Path process : lab.processesOf(node)) {
+      try {
+        Matcher file = CONFIG_FILE.matcher(Files.readString(process.resolve("cmdline")));
+        if (file.find()) {
+          Properties config = new Properties();
+          config.load(
+              new StringReader(Files.readString(process.resolve("root").resolve(file.group(1)))));
+          found.add(new KafkaProcess(lab, node, process, config));
+        }
+      } catch (IOException e) {
+        // The process has exited.
+      }
+    }
+    return found;
+  }
+
+  int id() {
+    return Integer.parseInt(config.getProperty("node.id"));
+  }
+
+  boolean hasRole(String role) {
+    return config.getProperty("process.roles").contains(role);
+  }
+
+  /** Returns the directory of a replica, as the host sees it. */
+  Path replicaDirectory(String partition) {
+    return Path.of(process + "/root" + config.getProperty("log.dirs"), partition);
+  }
+
+  /** Converts a path in the container from the host's view to the node's view. */
+  String pathOnNode(Path file) {
+    return "/proc/" + process.getParent().relativize(file);
+  }
+
+  /** Returns whether the agent has reported since a time that the node is in sync. */
+  boolean isInSyncSince(long time) {
+    Path report = process.resolve("root/tmp/readiness");
+    try {
+      return Files.getLastModifiedTime(report).toMillis() > time
+          && Files.readString(report).strip().equals("in sync");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Runs a Bash command line in the container, and returns its output. */
+  String exec(String line) {
+    return lab.runInContainer(node, process.getFileName().toString(), line);
+  }
+
+  /** Runs a tool such as {@code kafka-topics --list} against this broker, as a superuser. */
+  String runTool(String toolAndArguments) {
+    String server = config
+        .getProperty("advertised.listeners")
+        .replaceFirst(".*REPLICATION_TLS://([^,]+).*", "$1");
+    return exec(": </dev/tcp/127.0.0.1/9094 && /opt/kafka/bin/"
+        + toolAndArguments.replaceFirst(
+            " ",
+            ".sh --bootstrap-server " + server
+                + " --command-config /etc/kafka-k3s/client.properties "));
+  }
+
+  void signal(String signal) {
+    lab.runOnNode(node, "kill -" + signal + " " + process.getFileName());
+  }
+}

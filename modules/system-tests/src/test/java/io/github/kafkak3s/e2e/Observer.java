@@ -1,0 +1,130 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.faults.checker.Checker;
+import io.github.kafkak3s.faults.checker.Rule;
+import io.github.kafkak3s.faults.history.Event.PartitionRead;
+import io.github.kafkak3s.faults.history.Event.ReplicaRead;
+import io.github.kafkak3s.faults.history.Event.Restarted;
+import io.github.kafkak3s.faults.history.Event.StatusReported;
+import io.github.kafkak3s.faults.history.History;
+import io.github.kafkak3s.faults.history.HistoryFile;
+import io.github.kafkak3s.faults.history.LogRecord;
+import io.github.kafkak3s.faults.history.WorkloadTopic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Adds the state of the cluster to a history, and waits for events in it. */
+record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
+  /**
+   * Waits until the workload's targets and more partitions take new writes, or exceed their pause
+   * limit.
+   */
+  void awaitWrites(List<String> morePartitions) {
+    long start = System.currentTimeMillis();
+    Set<String> targets = new TreeSet<>(morePartitions);
+    targets.add(History.GROUP);
+    targets.addAll(history.read().targetsWrittenSince(0));
+    Stream.of(WorkloadTopic.values()).forEach(topic -> targets.addAll(topic.partitions()));
+    Wait.until("writes resume", () -> {
+      History current = history.read();
+      targets.removeAll(current.targetsWrittenSince(start));
+      assertTrue(
+          targets.isEmpty()
+              || Checker.check(current).stream()
+                  .anyMatch(violation -> violation.rule() == Rule.WRITES),
+          () -> "No write to " + targets);
+      return true;
+    });
+    assertEquals(Set.of(), targets, "Writes have not resumed");
+  }
+
+  /** Returns whether every target has taken a write since a time. */
+  boolean hasResumedSince(long time) {
+    History current = history.read();
+    return current.targetsWrittenSince(time).equals(current.targetsWrittenSince(0));
+  }
+
+  void assertNoWritesFor(Duration duration) {
+    long start = System.currentTimeMillis();
+    Wait.sleep(duration);
+    assertEquals(Set.of(), history.read().targetsWrittenSince(start));
+  }
+
+  /** Waits until a Kafka pod has restarted on each of some nodes since a time. */
+  void awaitRestarts(List<Integer> nodes, long since) {
+    Wait.until(
+        "Kafka has restarted on the nodes " + nodes,
+        () -> history.read().all(Restarted.class).stream()
+            .filter(restart -> restart.time() > since && restart.pod().matches(".*-[0-9]"))
+            .map(Restarted::node)
+            .toList()
+            .containsAll(nodes));
+  }
+
+  /** Reads every partition through a consumer, and then from the disk of each replica. */
+  void readAllRecords() throws IOException {
+    long cutoff = System.currentTimeMillis();
+    Set<String> unread = new TreeSet<>(history.read().targetsWrittenSince(0));
+    // A later transaction proves that the markers of all earlier ones have been written.
+    awaitWrites(List.of());
+    workload.readPartitions(cutoff);
+    Map<Integer, KafkaProcess> brokers = new HashMap<>();
+    for (PartitionRead read : history.read().all(PartitionRead.class)) {
+      if (read.cutoff() != cutoff) {
+        continue;
+      }
+      unread.remove(read.partition());
+      for (int id : read.replicas()) {
+        Path replica = brokers
+            .computeIfAbsent(id, site::kafkaWithId)
+            .replicaDirectory(workload.prefix() + read.partition());
+        List<LogRecord> records = new ReplicaFiles(replica).records();
+        history.append(
+            new ReplicaRead(System.currentTimeMillis(), cutoff, read.partition(), id, records));
+      }
+    }
+    unread.remove(History.GROUP);
+    assertEquals(Set.of(), unread, "Partitions with acknowledged records no longer exist");
+  }
+
+  /** Runs the status goal, records its claims, and returns its log. */
+  String runStatus() throws IOException {
+    Path file = workload.directory().resolve("status.json");
+    Files.deleteIfExists(file);
+    long start = System.currentTimeMillis();
+    String log = site.project()
+        .startMvn("status", "-Dkafka-k3s.jsonReport=" + file)
+        .awaitExit()
+        .output();
+    assertTrue(Files.exists(file), log);
+    JsonNode report = new JsonMapper().readTree(file);
+    // The field "outage" is also false if status does not know, so only the description is a claim.
+    boolean isWritable =
+        report.at("/writes/description").asString("").startsWith("clients can write");
+    history.append(new StatusReported(
+        System.currentTimeMillis(),
+        start,
+        report.path("result").asString().equals("healthy"),
+        isWritable));
+    Files.writeString(
+        workload.directory().resolve("status.log"),
+        log,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+    return log;
+  }
+}

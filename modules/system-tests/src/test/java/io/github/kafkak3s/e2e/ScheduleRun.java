@@ -1,0 +1,130 @@
+package io.github.kafkak3s.e2e;
+
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.faults.checker.Checker;
+import io.github.kafkak3s.faults.checker.Timeline;
+import io.github.kafkak3s.faults.checker.Violation;
+import io.github.kafkak3s.faults.history.Event.Acknowledged;
+import io.github.kafkak3s.faults.history.History;
+import io.github.kafkak3s.faults.history.HistoryFile;
+import io.github.kafkak3s.faults.schedule.Action;
+import io.github.kafkak3s.faults.schedule.Schedule;
+import io.github.kafkak3s.faults.schedule.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs one schedule under the workload, checks its history, and writes the results to
+ * target/faults.
+ */
+final class ScheduleRun {
+  private final FaultSite site;
+  private final Schedule schedule;
+  private final Path directory;
+  private final HistoryFile history;
+  private final WorkloadPod workload;
+  private final FaultInjector injector;
+  private final ContainerLogs logs;
+
+  ScheduleRun(FaultSite site, Schedule schedule) {
+    this.site = site;
+    this.schedule = schedule;
+    this.directory = Path.of("target", "faults", schedule.name()).toAbsolutePath();
+    this.history = new HistoryFile(directory);
+    this.workload = new WorkloadPod(site, directory, site.nextTopicPrefix());
+    this.injector = new FaultInjector(site, history, workload.prefix());
+    this.logs = new ContainerLogs(site.lab(), site.namespace().name());
+  }
+
+  void runAndCheck() throws IOException {
+    CaseFiles.replaceContents(directory, Map.of("schedule.txt", schedule.text()));
+    Optional<Throwable> failedStep = Optional.empty();
+    try {
+      runSteps();
+    } catch (AssertionError | RuntimeException e) {
+      failedStep = Optional.of(e);
+    }
+    try {
+      logs.copyTo(directory.resolve("logs"));
+      new ContainerLogs(site.lab(), site.clientNamespace().name())
+          .copyTo(directory.resolve("logs"));
+      injector.repair(Lab.ALL_NODES);
+      judge(history.read(), failedStep);
+    } catch (AssertionError e) {
+      site.retire();
+      throw e;
+    }
+    workload.delete();
+  }
+
+  /** Runs the steps, up to the first verification that finds a violation. */
+  private void runSteps() throws IOException {
+    if (schedule.steps().stream().anyMatch(step -> step.verb() == Action.CRICTL_CHECK)) {
+      site.lab().run("addon crictl");
+    }
+    site.lab().setServerCount(1);
+    site.cluster().awaitRolloutOfWorkloads();
+    StepRunner runner = new StepRunner(site, workload, injector, history);
+    workload.start();
+    runner.run(Step.parse("await-writes"));
+    injector.markRecovered();
+    long start = history.read().start();
+    RestartWatcher restarts = new RestartWatcher(logs, history);
+    try (restarts) {
+      for (Step step : schedule.steps()) {
+        Step resolved = runner.resolve(step);
+        System.out.println(schedule.name() + " at " + (System.currentTimeMillis() - start) / 1000
+            + " s: " + resolved.text());
+        runner.run(resolved);
+        if (step.verb() == Action.VERIFY && !Checker.check(history.read()).isEmpty()) {
+          return;
+        }
+      }
+    }
+  }
+
+  private void judge(History result, Optional<Throwable> failedStep) throws IOException {
+    List<Violation> violations = Checker.check(result);
+    Timeline timeline = new Timeline(result);
+    Files.writeString(directory.resolve("timeline.svg"), timeline.toSvg(violations));
+    Files.write(
+        directory.resolve("violations.txt"),
+        violations.stream().map(each -> each.describe(result)).toList());
+    String summary = "Schedule %s: %s s, %s acknowledged records, %s violations\n%s"
+        .formatted(
+            schedule.name(),
+            (result.end() - result.start()) / 1000,
+            result.all(Acknowledged.class).size(),
+            violations.size(),
+            timeline.describePauses());
+    Files.writeString(directory.resolve("summary.txt"), summary);
+    System.out.print(summary);
+
+    Optional<Violation> known = schedule
+        .expected()
+        .flatMap(expected -> violations.stream().filter(expected::matches).findFirst());
+    if (known.isPresent()) {
+      System.out.println("Expected violation: " + known.get().describe(result));
+      return;
+    }
+    List<String> problems = new ArrayList<>();
+    violations.stream()
+        .findFirst()
+        .ifPresent(first -> problems.add("First violation: " + first.describe(result)));
+    failedStep.ifPresent(error -> problems.add("A step failed: " + error));
+    schedule.expected().ifPresent(expected -> problems.add("The expected violation did not occur"));
+    if (!problems.isEmpty()) {
+      String reasons = String.join("\n", problems);
+      System.out.println(reasons);
+      throw new AssertionError(
+          "Schedule %s failed. The results are in %s\n%s\n\n%s"
+              .formatted(schedule.name(), directory, reasons, schedule.text()),
+          failedStep.orElse(null));
+    }
+  }
+}

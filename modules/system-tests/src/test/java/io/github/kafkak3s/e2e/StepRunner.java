@@ -1,0 +1,198 @@
+package io.github.kafkak3s.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.faults.history.HistoryFile;
+import io.github.kafkak3s.faults.schedule.Action;
+import io.github.kafkak3s.faults.schedule.Fault;
+import io.github.kafkak3s.faults.schedule.Step;
+import io.github.kafkak3s.loopback.Runbook;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Carries out the steps of one schedule. */
+final class StepRunner {
+  private static final Pattern VARIABLE = Pattern.compile("\\$([a-z][a-z_]*)");
+
+  private final FaultSite site;
+  private final WorkloadPod workload;
+  private final FaultInjector injector;
+  private final ScheduledCommits commits;
+  private final Observer observer;
+  private final NodeRoles roles;
+  private final Map<String, String> variables = new HashMap<>();
+
+  /**
+   * The time of the latest fault, commit or {@code let}. Steps ignore earlier logs and restarts.
+   */
+  private long latestChange = System.currentTimeMillis();
+
+  StepRunner(FaultSite site, WorkloadPod workload, FaultInjector injector, HistoryFile history) {
+    this.site = site;
+    this.workload = workload;
+    this.injector = injector;
+    this.commits = new ScheduledCommits(site, history, workload.prefix());
+    this.observer = new Observer(site, workload, history);
+    this.roles = new NodeRoles(site, workload.prefix());
+    variables.put("namespace", site.namespace().name());
+    variables.put("run", workload.prefix().replace(".", ""));
+  }
+
+  /** Replaces the known variables in a step. Any other variable is left to the shell. */
+  Step resolve(Step step) {
+    return Step.parse(VARIABLE
+        .matcher(step.text())
+        .replaceAll(variable ->
+            Matcher.quoteReplacement(variables.getOrDefault(variable.group(1), variable.group()))));
+  }
+
+  void run(Step step) throws IOException {
+    if (step.verb() instanceof Fault fault) {
+      latestChange = System.currentTimeMillis();
+      injector.inject(fault, step);
+      return;
+    }
+    switch ((Action) step.verb()) {
+      case REPAIR -> repair(step.nodes());
+      case COMMIT -> commit(step);
+      case SLEEP -> Wait.sleep(Step.parseDuration(step.arguments()));
+      case AWAIT_WRITES -> observer.awaitWrites(List.of());
+      case AWAIT_IN_SYNC -> awaitInSync(step.nodes());
+      case AWAIT_RESTART -> observer.awaitRestarts(step.nodes(), latestChange);
+      case VERIFY -> verify();
+      case SERVERS -> site.lab().setServerCount(Integer.parseInt(step.arguments()));
+      case MOVE_DNS -> site.lab().runOnlyCoreDnsPodOn(step.nodes().get(0));
+      case MOVE_CONTROLLER -> roles.moveActiveControllerTo(step.nodes().get(0));
+      case CLIENT_DNS -> setClientDns(step.arguments().equals("on"));
+      case SNAPSHOT -> step.nodes().forEach(node -> site.lab().node(node, "save-volumes old"));
+      case LET -> bind(step.firstArgument(), step.otherArguments());
+      case NO_PROMISE -> injector.waivePromise();
+      case NO_WRITES -> observer.assertNoWritesFor(Step.parseDuration(step.arguments()));
+      case STATUS -> query(step, observer::runStatus);
+      case LOG ->
+        query(
+            step,
+            () -> new ContainerLogs(site.lab(), site.namespace().name())
+                .kafkaLinesSince(step.nodes(), latestChange));
+      case TOOL ->
+        query(step, () -> site.brokerOn(step.nodes().get(0)).runTool(step.otherArguments()));
+      case IN_POD ->
+        step.nodes()
+            .forEach(node -> query(step, () -> site.brokerOn(node).exec(step.otherArguments())));
+      case ON_NODE ->
+        step.nodes()
+            .forEach(node -> query(step, () -> site.lab().runOnNode(node, step.otherArguments())));
+      case SH -> query(step, () -> site.sh(step.arguments()));
+      case MVN ->
+        query(
+            step,
+            () -> site.project()
+                .mvn(
+                    step.firstArgument(),
+                    Stream.of(step.arguments().split(" ")).skip(1).toArray(String[]::new)));
+      case FOLLOW_ADVICE -> followAdvice(step.arguments());
+      case CRICTL_CHECK -> query(step, () -> checkWithCrictl(step.nodes().get(0)));
+      case NEW_CLIENTS -> workload.writeWithNewClients(Integer.parseInt(step.arguments()));
+    }
+  }
+
+  private void repair(List<Integer> nodes) {
+    injector.repair(nodes);
+    commits.publish();
+  }
+
+  private void commit(Step step) {
+    latestChange = System.currentTimeMillis();
+    checkOutput(step, () -> commits.commit(step.arguments()));
+  }
+
+  private void awaitInSync(List<Integer> nodes) {
+    observer.awaitWrites(List.of());
+    roles.awaitInSync(nodes);
+  }
+
+  private void verify() throws IOException {
+    observer.awaitWrites(List.of());
+    commits.awaitApplied();
+    site.cluster().awaitRolloutOfWorkloads();
+    observer.awaitWrites(commits.declaredPartitions());
+    observer.readAllRecords();
+    observer.runStatus();
+    injector.markRecovered();
+  }
+
+  private void setClientDns(boolean isOn) {
+    workload.unpinAddresses();
+    if (!isOn) {
+      workload.pinAddresses();
+    }
+  }
+
+  /**
+   * Sets a variable to the number of a lab node, and its {@code _id} variant to the broker's id.
+   */
+  private void bind(String variable, String role) {
+    int node = roles.find(role);
+    variables.put(variable, Integer.toString(node));
+    site.kafkaOn(List.of(node)).stream()
+        .filter(kafka -> kafka.hasRole("broker"))
+        .forEach(broker -> variables.put(variable + "_id", Integer.toString(broker.id())));
+    latestChange = System.currentTimeMillis();
+  }
+
+  /** Runs a command once, or repeats it until it has the output that the step requires. */
+  private static void query(Step step, Callable<String> command) {
+    if (step.required().isPresent()) {
+      Wait.forResult(step.text(), () -> checkOutput(step, command));
+    } else {
+      checkOutput(step, command);
+    }
+  }
+
+  private static String checkOutput(Step step, Callable<String> command) {
+    String output = assertDoesNotThrow(command::call);
+    assertTrue(
+        step.accepts(output),
+        () -> "Unexpected output, which ends with:\n"
+            + output.substring(Math.max(0, output.length() - 5000)));
+    return output;
+  }
+
+  /**
+   * Runs the kubectl command with a given end once status prints it, unless clients can write
+   * first.
+   */
+  private void followAdvice(String endOfCommand) {
+    long start = System.currentTimeMillis();
+    Pattern command = Pattern.compile("kubectl -n .*" + Pattern.quote(endOfCommand));
+    Wait.until("status advises " + endOfCommand, () -> {
+      String status = assertDoesNotThrow(observer::runStatus);
+      Matcher advice = command.matcher(status);
+      if (advice.find()) {
+        site.sh(advice.group());
+        return true;
+      }
+      return observer.hasResumedSince(start);
+    });
+  }
+
+  private String checkWithCrictl(int node) throws IOException {
+    return site.lab()
+        .runOnNode(
+            node,
+            Runbook.of("docs/k3s-server-down.md")
+                .findBlock(
+                    "/tmp/readiness",
+                    "sudo k3s crictl",
+                    "crictl",
+                    "namespace=kafka",
+                    "namespace=" + site.namespace().name()));
+  }
+}

@@ -1,0 +1,67 @@
+package io.github.kafkak3s.faults.checker;
+
+import io.github.kafkak3s.faults.history.LogRecord;
+import io.github.kafkak3s.faults.history.WorkloadTopic;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Compares the records found in a partition with the acknowledged records. */
+record LogComparison(String partition, List<LogRecord> acknowledged, List<LogRecord> found) {
+  /** Describes the most serious difference. A record that was never acknowledged may be present. */
+  Optional<String> difference() {
+    return findLoss().or(this::findDisorder).or(this::findAlteration);
+  }
+
+  private Optional<String> findLoss() {
+    Set<Long> numbers = found.stream().map(LogRecord::number).collect(Collectors.toSet());
+    List<LogRecord> lost = acknowledged.stream()
+        .filter(record -> !numbers.contains(record.number()) && !isSuperseded(record))
+        .toList();
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of("%s of %s acknowledged records are lost, from offset %s to %s"
+        .formatted(
+            lost.size(),
+            acknowledged.size(),
+            lost.get(0).offset(),
+            lost.get(lost.size() - 1).offset()));
+  }
+
+  private boolean isSuperseded(LogRecord record) {
+    return WorkloadTopic.COMPACTED.partitions().contains(partition)
+        && found.stream()
+            .anyMatch(
+                other -> other.key().equals(record.key()) && other.number() > record.number());
+  }
+
+  private Optional<String> findDisorder() {
+    NavigableSet<Long> seen = new TreeSet<>();
+    for (LogRecord record : found) {
+      if (!seen.add(record.number())) {
+        return Optional.of("the record at offset " + record.offset() + " is a duplicate");
+      }
+      if (seen.last() > record.number()) {
+        return Optional.of("the record at offset " + record.offset() + " is out of order");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> findAlteration() {
+    Map<Long, LogRecord> originals =
+        acknowledged.stream().collect(Collectors.toMap(LogRecord::number, record -> record));
+    for (LogRecord record : found) {
+      LogRecord original = originals.get(record.number());
+      if (original != null && !original.equals(record)) {
+        return Optional.of("the record " + original + " was altered to " + record);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,43 @@
+package io.github.kafkak3s.faults.schedule;
+
+/** The steps of a schedule that are not faults. */
+public enum Action implements Verb {
+  REPAIR(NODES),
+  COMMIT("rolling-update|new-topic|revert|upgrade|edits"),
+  SLEEP(DURATION),
+  AWAIT_WRITES(""),
+  AWAIT_IN_SYNC(NODES),
+  AWAIT_RESTART(NODES),
+  VERIFY(""),
+
+  SERVERS("[13]"),
+  MOVE_DNS("[1-3]"),
+  MOVE_CONTROLLER("[1-3]"),
+  CLIENT_DNS("on|off"),
+  SNAPSHOT(NODES),
+  LET("[a-z]+ (controller|follower|last-leader|leader [a-z]+-[0-9])"),
+  NO_PROMISE(""),
+  NO_WRITES(DURATION),
+
+  STATUS(""),
+  LOG(NODES),
+  TOOL(NODES + " kafka-[a-z-]+ .+"),
+  IN_POD(NODES + " .+"),
+  ON_NODE(NODES + " .+"),
+  SH(".+"),
+  MVN(".+"),
+  FOLLOW_ADVICE(".+"),
+  CRICTL_CHECK("[1-3]"),
+  NEW_CLIENTS("[1-9][0-9]?");
+
+  private final String syntax;
+
+  Action(String syntax) {
+    this.syntax = syntax;
+  }
+
+  @Override
+  public String syntax() {
+    return syntax;
+  }
+}
