@@ -102,7 +102,7 @@ class PlanGoalsTest extends GitProjectCases {
         """.formatted(topics));
     commitToMain();
     for (AbstractGoalMojo goal : List.of(generate, check)) {
-      String output = run(goal);
+      String output = runInNewBuild(goal);
       assertTrue(output.contains("can grow to 24776 MiB"), output);
       assertTrue(
           output.contains("log.retention.bytes=268435456 and log.segment.bytes=89128960"), output);
@@ -111,7 +111,13 @@ class PlanGoalsTest extends GitProjectCases {
         "\nspec:",
         "\nspec:\n  config: {log.retention.bytes: 268435456, log.segment.bytes: 89128960}");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of("KK9517"));
-    assertFalse(run(generate).contains("can grow to"));
+    assertFalse(runInNewBuild(generate).contains("can grow to"));
+  }
+
+  /** The goals share a Maven session, which remembers the warnings that it has printed. */
+  private String runInNewBuild(AbstractGoalMojo goal) throws Exception {
+    goal.module().session().getRequest().getData().clear();
+    return run(goal);
   }
 
   @Test
