@@ -119,7 +119,7 @@ class GitOpsPageTest {
     List<String> documents = documentsWithPlaceholdersFilled().stream()
         .filter(document -> document.contains("toolkit.fluxcd.io/"))
         .toList();
-    assertEquals(2, documents.size());
+    assertEquals(3, documents.size());
     for (String document : documents) {
       YamlNode object = parseYaml(document);
       Path file = folder.resolve("%s_%s.json"
