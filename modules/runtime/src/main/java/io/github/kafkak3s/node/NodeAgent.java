@@ -1,5 +1,7 @@
 package io.github.kafkak3s.node;
 
+import io.github.kafkak3s.node.clock.ClockGuard;
+import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.HostAndPort;
@@ -8,6 +10,7 @@ import io.github.kafkak3s.node.disk.DiskWatchdog;
 import io.github.kafkak3s.node.format.QuorumStateRepair;
 import io.github.kafkak3s.node.heap.HeapWatchdog;
 import io.github.kafkak3s.node.heap.ProducerIdLimit;
+import io.github.kafkak3s.node.network.NetworkProbes;
 import io.github.kafkak3s.node.peers.DnsServer;
 import io.github.kafkak3s.node.peers.PeerAddresses;
 import io.github.kafkak3s.node.recovery.BlockedPartitions;
@@ -18,21 +21,19 @@ import io.github.kafkak3s.node.recovery.NewDiskGuard;
 import io.github.kafkak3s.node.recovery.NewDiskMarker;
 import io.github.kafkak3s.node.usage.UsageReporter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The entry point of {@code node.jar} as a Java agent in Kafka's JVM. */
 public final class NodeAgent {
-  private static final String POLICY_FILE = "format.policy";
-  private static final String BROKER_KEY_PREFIX = "broker.";
 
   private NodeAgent() {}
 
@@ -41,27 +42,38 @@ public final class NodeAgent {
    *
    * @param arguments the arguments of {@link ReadinessAgent#premain}
    */
-  public static void premain(String arguments) throws IOException, ReflectiveOperationException {
+  public static void premain(String arguments)
+      throws IOException, InterruptedException, ReflectiveOperationException {
     int comma = arguments.lastIndexOf(',');
     Path properties = Path.of(arguments.substring(0, comma));
     Path statusFile = Path.of(arguments.substring(comma + 1));
-    NodeProperties node = new NodeProperties(properties);
+    AgentContext context = new AgentContext(properties, statusFile.getParent());
+    NodeProperties node = context.node();
     // Pods with older defaults can get this jar too, and must behave as before.
     if (Boolean.getBoolean("kafka-k3s.recovery")) {
       repairQuorumState(node);
       HeapWatchdog.startIfJvmExitsOnOutOfMemory();
     }
-    Map<Integer, String> brokers = readBrokers(properties.resolveSibling(POLICY_FILE));
+    Map<Integer, String> brokers = context.brokers();
     Map<Integer, String> otherBrokers = new TreeMap<>(brokers);
     if (!brokers.isEmpty()) {
       otherBrokers.remove(node.nodeId());
     }
-    ClusterView view = new ClusterView();
+    ClusterView view = context.view();
     rememberPeerAddresses(node, brokers.values(), view);
     BlockedPartitions blocked = new BlockedPartitions(statusFile.getParent());
-    UsageReporter usage = new UsageReporter(
-        node, watchDisks(node, view).andThen(limitProducerIds()).andThen(blocked::report));
-    ReadinessAgent.start(node, statusFile, usage, view);
+    context
+        .reports()
+        .addUsage(watchDisks(node, view).andThen(limitProducerIds()).andThen(blocked::report));
+    Optional<ClockGuard> clock = Optional.empty();
+    if (Boolean.getBoolean("kafka-k3s.peerChecks")) {
+      NetworkProbes.start(context);
+      clock = Optional.of(new ClockGuard(context));
+    }
+    ReadinessAgent.start(node, statusFile, new UsageReporter(node, context.reports()), view);
+    if (clock.isPresent()) {
+      clock.get().awaitSafeStart();
+    }
     if (!brokers.isEmpty()) {
       ElectionRequest request = new ElectionRequest(statusFile.getParent());
       // A request that a crash has interrupted may be about another outage.
@@ -149,23 +161,5 @@ public final class NodeAgent {
       BrokerStartHook.runBeforeRegistration(
           new NewDiskGuard(node, otherBrokers, request, blocked)::awaitSafeStart);
     }
-  }
-
-  /**
-   * Returns the addresses of all brokers by node id. The result is empty for a controller, and for
-   * a bundle whose defaults do not guard new disks.
-   */
-  private static Map<Integer, String> readBrokers(Path policy) throws IOException {
-    Map<Integer, String> addresses = new TreeMap<>();
-    if (!Files.exists(policy)) {
-      return addresses;
-    }
-    for (String line : Files.readAllLines(policy)) {
-      if (line.startsWith(BROKER_KEY_PREFIX)) {
-        String[] pair = line.substring(BROKER_KEY_PREFIX.length()).split("=", 2);
-        addresses.put(Integer.valueOf(pair[0]), pair[1]);
-      }
-    }
-    return addresses;
   }
 }

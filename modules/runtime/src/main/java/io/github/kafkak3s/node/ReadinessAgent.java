@@ -1,8 +1,10 @@
 package io.github.kafkak3s.node;
 
+import io.github.kafkak3s.node.common.AgentPort;
 import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.disk.AbandonedBackupLinks;
 import io.github.kafkak3s.node.readiness.LocalReplicaSyncCheck;
 import io.github.kafkak3s.node.readiness.MetadataLogCheck;
@@ -10,6 +12,7 @@ import io.github.kafkak3s.node.readiness.ReadinessStatus;
 import io.github.kafkak3s.node.usage.MetricsEndpoint;
 import io.github.kafkak3s.node.usage.UsageReporter;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +65,7 @@ public final class ReadinessAgent {
     start(
         node,
         Path.of(arguments.substring(comma + 1)),
-        new UsageReporter(node, values -> {}),
+        new UsageReporter(node, new Reports(node)),
         new ClusterView());
   }
 
@@ -82,7 +85,7 @@ public final class ReadinessAgent {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
-    reportUsage(usage, file.resolveSibling(UsageReporter.FILE_NAME));
+    reportUsage(node, usage, file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
       BackgroundTask.repeat("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());
@@ -91,23 +94,25 @@ public final class ReadinessAgent {
     }
   }
 
-  private static void reportUsage(UsageReporter usage, Path file) {
-    String port = System.getenv("USAGE_PORT");
-    if (port == null) {
+  private static void reportUsage(NodeProperties node, UsageReporter usage, Path file) {
+    if (AgentPort.number().isEmpty()) {
       return;
     }
+    int port = AgentPort.number().getAsInt();
     BackgroundTask.repeat("usage", UsageReporter.PAUSE_MILLIS, () -> {
       writeStatusFile(file, usage.measure());
       return UsageReporter.PAUSE_MILLIS;
     });
     try {
+      InetAddress address =
+          node.bindHost().isEmpty() ? null : InetAddress.getByName(node.bindHost());
       MetricsEndpoint endpoint =
-          new MetricsEndpoint(new ServerSocket(Integer.parseInt(port)), usage::prometheusText);
+          new MetricsEndpoint(new ServerSocket(port, /* backlog= */ 0, address), usage::page);
       BackgroundTask.repeat("usage-metrics", FIRST_PAUSE_MILLIS, () -> {
         endpoint.serveNextRequest();
         return 0;
       });
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | RuntimeException e) {
       System.err.println("Kafka starts without heap and disk metrics on port " + port + ": " + e);
     }
   }

@@ -301,6 +301,9 @@ record PoolResolver(
     if (versions.has(Feature.PEER_ADDRESSES)) {
       options.addAll(PeerHostsFile.JVM_OPTIONS);
     }
+    if (versions.has(Feature.PEER_CHECKS)) {
+      options.add("-Dkafka-k3s.peerChecks=true");
+    }
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());
     }

@@ -84,7 +84,7 @@ public record OutdatedParts(Cluster cluster) {
     }
     int nodes = cluster.nodes().size();
     return switch (feature) {
-      case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES -> nodes > 1;
+      case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES, DISK_LINEAGE -> nodes > 1;
       case READINESS_AGENT -> cluster.has(Feature.IN_SYNC_READINESS);
       case READINESS_AGENT_IN_EVERY_POD -> cluster.brokers().size() < nodes;
       case PAUSE_BETWEEN_RESTARTS ->
@@ -92,7 +92,7 @@ public record OutdatedParts(Cluster cluster) {
             && nodes > 1
             && !cluster.hasRestarter()
             && !cluster.isScaledUp();
-      case NEW_DISK_GUARD, DISK_WATCHDOG -> cluster.brokers().size() > 1;
+      case NEW_DISK_GUARD, DISK_WATCHDOG, LOG_COMPARISON -> cluster.brokers().size() > 1;
       case ELECTION_EVIDENCE, WATCHDOG_CHECKS_PARTITIONS ->
         cluster.has(Feature.NEW_DISK_GUARD) && cluster.brokers().size() > 1;
       case POSTPONED_DURABILITY ->

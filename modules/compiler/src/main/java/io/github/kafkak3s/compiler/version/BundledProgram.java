@@ -23,10 +23,12 @@ public enum BundledProgram {
   NODE(
       "node",
       Part.NODE_JAR,
-      ProgramVersion.REMEMBERED_PEERS,
+      ProgramVersion.PEER_CHECKS,
       "runs in Kafka's pods, with access to their disks",
       "decide whether a controller may format an empty disk, and repair its quorum state",
-      "hold back a broker with a new disk, and elect leaders for offline partitions",
+      "hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions",
+      "verify the log files, and copy a damaged replica again on request",
+      "probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong",
       "shut down a broker whose disk hangs, and halt a JVM that is out of heap",
       "expire producer ids that threaten the heap",
       "write the addresses of the other Kafka nodes to the container's /etc/hosts",
@@ -44,7 +46,7 @@ public enum BundledProgram {
   BACKUP(
       "backup",
       Part.BACKUP,
-      ProgramVersion.REMEMBERED_PEERS,
+      ProgramVersion.PEER_CHECKS,
       "runs in the backup and restore Jobs, with access to Kafka and to the brokers' disks",
       "copy records to the backup repository with restic",
       "verify backups, and delete expired backups",

@@ -134,6 +134,20 @@ public enum Feature {
 
   EXPORTER_TOLERATIONS(pods(Level.DNS_OUTAGES)
       .fixes("The metrics exporter does not get the tolerations of the brokers.")),
+  LOG_COMPARISON(pods(Level.PARTIAL_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect("After an outage, a replica does not lead if another replica has more records.")
+      .fixes("After a power cut, one damaged or old disk can erase records on all replicas.")),
+  DISK_LINEAGE(
+      pods(Level.PARTIAL_FAILURES)
+          .effect("A disk from another installation of the cluster does not join.")
+          .fixes(
+              "Disks from two installations of the cluster can join, and overwrite each other's metadata.")),
+  SCRUBBING(pods(Level.PARTIAL_FAILURES)
+      .effect("Kafka nodes verify their log files every week (docs/damaged-disks.md).")
+      .fixes("A damaged segment goes unnoticed, and can spread to new replicas.")),
+  PEER_CHECKS(pods(Level.PARTIAL_FAILURES)
+      .effect("Kafka nodes measure the pod network and each other's clocks.")),
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),

@@ -13,7 +13,8 @@ public enum Level implements Version {
   LIVE_READINESS,
   OVERLOAD_PROTECTION,
   DISK_FAILURES,
-  DNS_OUTAGES;
+  DNS_OUTAGES,
+  PARTIAL_FAILURES;
 
   public static Level ofNumber(int number) {
     return values()[number - 1];

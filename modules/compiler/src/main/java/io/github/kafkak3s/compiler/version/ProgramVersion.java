@@ -35,7 +35,10 @@ public enum ProgramVersion implements Version {
   SYNCED_WRITES,
 
   /** The agent remembers the addresses of its peers, and elects leaders only with evidence. */
-  REMEMBERED_PEERS;
+  REMEMBERED_PEERS,
+
+  /** The agents compare their logs and clocks, and backups survive a wrong clock. */
+  PEER_CHECKS;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];

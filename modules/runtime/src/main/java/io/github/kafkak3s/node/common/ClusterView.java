@@ -8,6 +8,7 @@ import java.util.Map;
  * of the agent use them instead of sending their own requests. Thread-safe.
  */
 public final class ClusterView {
+  private volatile boolean isCaughtUp;
   private volatile boolean hasOfflinePartitions;
   private volatile Map<Integer, String> brokers = Map.of();
   private volatile List<String> controllers = List.of();
@@ -37,7 +38,13 @@ public final class ClusterView {
     this.hasOfflinePartitions = hasOfflinePartitions;
   }
 
-  public void setControllers(List<String> addresses) {
+  /** Returns whether this Kafka node had caught up with the metadata log at its last check. */
+  public boolean isCaughtUp() {
+    return isCaughtUp;
+  }
+
+  public void setControllers(List<String> addresses, boolean isCaughtUp) {
+    this.isCaughtUp = isCaughtUp;
     this.controllers = List.copyOf(addresses);
   }
 }

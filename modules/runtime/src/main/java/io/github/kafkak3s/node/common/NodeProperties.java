@@ -66,6 +66,16 @@ public final class NodeProperties {
     return controllerAddresses().get(pod);
   }
 
+  /** Returns the name under which the other Kafka nodes reach this node. */
+  public String host() {
+    return HostAndPort.host(isBroker() ? brokerAddress() : controllerAddress());
+  }
+
+  /** Returns the host to which the first listener binds. It is empty for all interfaces. */
+  public String bindHost() {
+    return HostAndPort.host(parseListProperty("listeners").get(0).replaceFirst(".*://", ""));
+  }
+
   /** Returns the addresses of the other controllers, keyed by pod name. */
   public Map<String, String> otherControllerAddresses() {
     Map<String, String> others = controllerAddresses();

@@ -28,6 +28,7 @@ public final class MetadataLogCheck {
   private final NodeProperties node;
   private final Map<String, NodeConnection> controllers = new LinkedHashMap<>();
   private NodeConnection leader;
+  private boolean wasCaughtUp;
 
   public MetadataLogCheck(NodeProperties node) {
     this.node = node;
@@ -45,13 +46,16 @@ public final class MetadataLogCheck {
       candidates.add(0, leader);
     }
     leader = null;
+    wasCaughtUp = false;
     String failure = "";
     for (NodeConnection controller : candidates) {
       try {
         DescribeQuorumResponseData quorum = RunningQuorum.describe(controller);
         leader = controller;
         addVotersOf(quorum);
-        return isCaughtUp(node.nodeId(), quorum.topics().get(0).partitions().get(0))
+        wasCaughtUp =
+            isCaughtUp(node.nodeId(), quorum.topics().get(0).partitions().get(0));
+        return wasCaughtUp
             ? Optional.empty()
             : Optional.of(node.pod() + " has not caught up with the metadata log");
       } catch (IOException e) {
@@ -64,7 +68,7 @@ public final class MetadataLogCheck {
 
   /** Copies the addresses of the known controllers to a view. */
   public void update(ClusterView view) {
-    view.setControllers(new ArrayList<>(controllers.keySet()));
+    view.setControllers(new ArrayList<>(controllers.keySet()), wasCaughtUp);
   }
 
   /** Learns the addresses of voters that have joined a dynamic quorum since this node started. */

@@ -7,11 +7,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * Answers every HTTP request with the same metrics. It serves one connection at a time and stores
- * nothing of a request, so clients cannot make it use Kafka's heap.
+ * Serves the metrics and the agent's pages over HTTP. It serves one connection at a time and stores
+ * only the start of a request, so clients cannot make it use Kafka's heap.
  */
 public final class MetricsEndpoint {
   private static final int TIMEOUT_MILLIS = 2_000;
@@ -19,20 +19,21 @@ public final class MetricsEndpoint {
   /** The bytes CR, LF, CR and LF. */
   private static final int END_OF_HEADERS = 0x0d0a0d0a;
 
-  private final ServerSocket server;
-  private final Supplier<String> metrics;
+  private static final int MAX_STORED_BYTES = 64;
 
-  public MetricsEndpoint(ServerSocket server, Supplier<String> metrics) {
+  private final ServerSocket server;
+  private final UnaryOperator<String> pages;
+
+  public MetricsEndpoint(ServerSocket server, UnaryOperator<String> pages) {
     this.server = server;
-    this.metrics = metrics;
+    this.pages = pages;
   }
 
   /** Waits for a connection, and answers its first request. */
   public void serveNextRequest() throws IOException {
     try (Socket socket = server.accept()) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      skipHeaders(new BufferedInputStream(socket.getInputStream()));
-      String body = metrics.get();
+      String body = pages.apply(readPageName(new BufferedInputStream(socket.getInputStream())));
       String response = "HTTP/1.1 200 OK\r\n"
           + "Content-Type: text/plain; version=0.0.4\r\n"
           + "Connection: close\r\n"
@@ -41,7 +42,8 @@ public final class MetricsEndpoint {
     }
   }
 
-  private static void skipHeaders(InputStream request) throws IOException {
+  private static String readPageName(InputStream request) throws IOException {
+    StringBuilder text = new StringBuilder();
     long start = System.nanoTime();
     int lastFourBytes = 0;
     while (lastFourBytes != END_OF_HEADERS) {
@@ -50,6 +52,10 @@ public final class MetricsEndpoint {
         throw new IOException("The HTTP request is incomplete");
       }
       lastFourBytes = (lastFourBytes << 8) | next;
+      if (text.length() < MAX_STORED_BYTES) {
+        text.append((char) next);
+      }
     }
+    return text.toString().replaceFirst("(?s)^GET /(\\S*).*", "$1");
   }
 }

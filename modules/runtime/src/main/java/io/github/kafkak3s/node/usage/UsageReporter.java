@@ -4,6 +4,7 @@ import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
 import io.github.kafkak3s.node.common.KafkaGauges;
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.recovery.NewDiskMarker;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -36,17 +36,12 @@ public final class UsageReporter {
   private static final long MIN_PRODUCER_IDS_FOR_TOPICS = 100;
 
   private final NodeProperties node;
-  private final Consumer<Map<String, Long>> watchdogs;
+  private final Reports reports;
   private volatile Map<String, Long> latest = Map.of();
 
-  /**
-   * Creates a reporter.
-   *
-   * @param watchdogs adds current values to a report, without ever waiting for a disk
-   */
-  public UsageReporter(NodeProperties node, Consumer<Map<String, Long>> watchdogs) {
+  public UsageReporter(NodeProperties node, Reports reports) {
     this.node = node;
-    this.watchdogs = watchdogs;
+    this.reports = reports;
   }
 
   /** Measures again, and returns the content of the file. */
@@ -69,18 +64,26 @@ public final class UsageReporter {
     if (values.getOrDefault("producerIds", 0L) >= MIN_PRODUCER_IDS_FOR_TOPICS) {
       putLargest(values, "producerIds.topic.", KafkaGauges.producerIdsByTopic());
     }
-    watchdogs.accept(values);
+    reports.putUsage(values);
     latest = values;
     return values.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining("\n"));
   }
 
+  /** Returns a page for another agent, or the metrics for any other name. */
+  public String page(String name) {
+    return reports.findPage(name).orElseGet(this::prometheusText);
+  }
+
   /** Returns the last measurement in the text format of Prometheus. */
-  public String prometheusText() {
+  private String prometheusText() {
     Map<String, Long> current = new TreeMap<>();
-    watchdogs.accept(current);
-    return gauge("heap_used_bytes", latest.get("heap.used"))
+    reports.putUsage(current);
+    StringBuilder gauges = new StringBuilder();
+    reports.forEachGauge((name, value) -> gauges.append(gauge(name, value)));
+    return gauges
+        + gauge("heap_used_bytes", latest.get("heap.used"))
         + gauge("heap_size_bytes", latest.get("heap.total"))
         + gauge("disk_used_bytes", latest.get("disk.used"))
         + gauge("disk_size_bytes", latest.get("disk.total"))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.Reports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,12 +46,14 @@ class UsageReporterTest {
   @Test
   void servesHeapAndDiskAfterAnIncompleteRequest() throws Exception {
     Path config = Files.writeString(directory.resolve("kafka-0.properties"), "log.dirs=missing,.");
-    UsageReporter usage = new UsageReporter(
-        new NodeProperties(config), values -> values.put("disk.waitMillis", 1_500L));
+    NodeProperties node = new NodeProperties(config);
+    Reports reports = new Reports(node);
+    reports.addUsage(values -> values.put("disk.waitMillis", 1_500L));
+    UsageReporter usage = new UsageReporter(node, reports);
     System.gc();
     assertFalse(usage.measure().contains("producerIds"));
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      MetricsEndpoint endpoint = new MetricsEndpoint(server, usage::prometheusText);
+      MetricsEndpoint endpoint = new MetricsEndpoint(server, usage::page);
       new Socket(server.getInetAddress(), server.getLocalPort()).close();
       assertThrows(IOException.class, endpoint::serveNextRequest);
 
