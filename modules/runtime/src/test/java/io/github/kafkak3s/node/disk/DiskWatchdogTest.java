@@ -103,7 +103,7 @@ class DiskWatchdogTest {
   private static boolean hasRespondingDisks(String metrics) throws Exception {
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
       FutureTask<Void> agent = new FutureTask<>(() -> {
-        new MetricsEndpoint(server, () -> metrics).serveNextRequest();
+        new MetricsEndpoint(server, page -> metrics).serveNextRequest();
         return null;
       });
       new Thread(agent, "other-agent").start();
