@@ -2615,3 +2615,110 @@ denied: nodes
 ---
 state: Kafka fails to list its topics and disks
 inspect: {quorum: {leader: 0, voters: [0, 1, 2]}, topics: failed, logDirs: failed}
+---
+state: damaged replicas on two brokers
+usage:
+  kafka-0: scrub.completed=0 damage.BATCH.orders.placed-0=96 damage.UNREADABLE.__consumer_offsets-7=0
+  kafka-1: scrub.completed=1797700000 damage.GAP.orders.placed-0=96 repair.orders.placed-0=1
+---
+state: broker that is held back with a damaged time index
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-2: scrub.completed=0 hold.DAMAGE=1 damage.TIME_INDEX.t-0=0}
+---
+state: controller that is held back with a damaged snapshot
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-2: scrub.completed=0 hold.DAMAGE=1 damage.SNAPSHOT.__cluster_metadata-0=7200}
+---
+state: damaged metadata in a running pod
+usage: {kafka-2: scrub.completed=0 damage.BATCH.__cluster_metadata-0=12}
+---
+state: damaged metadata of the only controller
+bundle: single
+usage: {dev-0: scrub.completed=0 damage.BATCH.__cluster_metadata-0=12}
+---
+state: damaged metadata that crashes Kafka, during a slow restart
+at: [kafka-2]
+kafka:
+  restartCount: 3
+  state: {running: {startedAt: "2026-12-20T18:44:40Z"}}
+  lastState: {terminated: {exitCode: 1, startedAt: "2026-12-20T18:44:00Z", finishedAt: "2026-12-20T18:44:05Z"}}
+usage: {kafka-0: scrub.completed=0, kafka-1: scrub.completed=0}
+log: |
+  [2026-12-20 18:44:04,000] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)
+  org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1710213, computed crc = 3370412)
+---
+state: crash loop with exit code 0
+at: [kafka-2]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 0}}}
+---
+state: deleted PVC while another broker has damage
+changes: {PersistentVolumeClaim/data-kafka-2: {metadata: {deletionTimestamp: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-0: scrub.completed=0 damage.BATCH.t-0=96}
+---
+state: copy that cannot finish in an older bundle
+at: [kafka-2]
+log: |
+  [2026-12-20 18:44:58,000] ERROR [ReplicaFetcher replicaId=2, leaderId=0, fetcherId=0] Found invalid messages during fetch for partition t-0 offset 0 (kafka.server.ReplicaFetcherThread)
+---
+state: copy that cannot finish before the leader is verified
+at: [kafka-2]
+usage: {kafka-0: scrub.completed=0}
+log: |
+  [2026-12-20 18:44:58,000] ERROR [ReplicaFetcher replicaId=2, leaderId=0, fetcherId=0] Found invalid messages during fetch for partition t-0 offset 0 (kafka.server.ReplicaFetcherThread)
+---
+state: zeroed batch header
+at: [kafka-0]
+log: |
+  [2026-12-20 18:44:58,000] ERROR [ReplicaManager broker=0] Error processing fetch with max size 1048576 from consumer on partition t-0 (kafka.server.ReplicaManager)
+  org.apache.kafka.common.errors.CorruptRecordException: Found record size 0 smaller than minimum record overhead (14) in file /var/lib/kafka/data/kraft/t-0/00000000000000000000.log.
+---
+state: truncation of committed records
+at: [kafka-1]
+log: |
+  [2026-12-20 18:40:00,000] WARN [UnifiedLog partition=t-0, dir=/var/lib/kafka/data/kraft] Truncating t-0 to offset 96 below high watermark 2912 (org.apache.kafka.storage.internals.log.UnifiedLog)
+  [2026-12-20 18:40:00,000] INFO [UnifiedLog partition=t-1, dir=/var/lib/kafka/data/kraft] Truncating to offset 96 (org.apache.kafka.storage.internals.log.UnifiedLog)
+---
+state: disk of another installation
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-2: hold.FOREIGN_DISK.kafka-0=1 hold.FOREIGN_DISK.kafka-1=1}
+---
+state: broker that compares its logs
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+usage: {kafka-2: hold.COMPARING=1}
+---
+state: short log without automatic recovery, after a restart by the startup probe
+bundle: smallest
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}, restartCount: 1, lastState: {terminated: {exitCode: 143}}}
+usage: {kafka-0: automaticRecovery=0, kafka-2: hold.SHORT_LOG.t-0=1 automaticRecovery=0}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: short log without another running replica
+bundle: smallest
+at: [kafka-1, kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-1: newDisk.waiting=1, kafka-2: hold.SHORT_LOG.t-0=1}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: \tElr: 2\n"
+---
+state: clock that is far ahead
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage:
+  kafka-0: clock.offsetMillis.kafka-1.kafka=3 clock.offsetMillis.kafka-2.kafka=-2592000000
+  kafka-2: time=1800384300 age=0 clock.held=1 clock.offsetMillis.kafka-0.kafka=2592000000 clock.offsetMillis.kafka-1.kafka=2591999998
+---
+state: clock that has stepped back, in a saved report
+usage:
+  kafka-2: time=1797791700 automaticRecovery=0 clock.steppedBackMillis=600000 clock.offsetMillis.kafka-0.kafka=-600000 clock.offsetMillis.kafka-1.kafka=-600000
+---
+state: damage while all clocks are a week behind
+usage: {kafka-0: time=1797187500 age=3 scrub.completed=0 damage.BATCH.t-0=1, kafka-1: time=1797187500 age=3, kafka-2: time=1797187500 age=3}
+---
+state: healthy with clocks that differ by a minute, and with the old report of a paused machine
+usage:
+  kafka-1: time=1797788700 age=3600
+  kafka-2: time=1797792360 age=0 clock.offsetMillis.kafka-0.kafka=60000 clock.offsetMillis.kafka-1.kafka=60000

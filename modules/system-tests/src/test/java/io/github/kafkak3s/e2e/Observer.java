@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -103,7 +104,7 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
 
   /** Runs the status goal, records its claims, and returns its log. */
   String runStatus() throws IOException {
-    Path file = workload.directory().resolve("status.json");
+    Path file = statusReport();
     Files.deleteIfExists(file);
     long start = System.currentTimeMillis();
     String log = site.project()
@@ -126,5 +127,20 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
     return log;
+  }
+
+  /**
+   * Runs the status goal, and returns the cause, evidence and help of its first problem, if any.
+   */
+  String firstProblem() throws IOException {
+    runStatus();
+    JsonNode problem = new JsonMapper().readTree(statusReport()).at("/problems/0");
+    StringJoiner lines = new StringJoiner("\n").add(problem.path("cause").asString(""));
+    problem.path("evidence").forEach(line -> lines.add(line.asString()));
+    return lines.add(problem.path("help").asString("")).toString();
+  }
+
+  private Path statusReport() {
+    return workload.directory().resolve("status.json");
   }
 }

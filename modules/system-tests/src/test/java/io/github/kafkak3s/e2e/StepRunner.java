@@ -3,6 +3,7 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.faults.history.Event.RestartsAllowed;
 import io.github.kafkak3s.faults.history.HistoryFile;
 import io.github.kafkak3s.faults.schedule.Action;
 import io.github.kafkak3s.faults.schedule.Fault;
@@ -12,13 +13,16 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Carries out the steps of one schedule. */
 final class StepRunner {
+  private static final Pattern DELETED_POD = Pattern.compile("delete pod ([a-z]\\S*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$([a-z][a-z_]*)");
 
   private final FaultSite site;
@@ -76,6 +80,7 @@ final class StepRunner {
       case NO_PROMISE -> injector.waivePromise();
       case NO_WRITES -> observer.assertNoWritesFor(Step.parseDuration(step.arguments()));
       case STATUS -> query(step, observer::runStatus);
+      case FIRST_PROBLEM -> query(step, observer::firstProblem);
       case LOG ->
         query(
             step,
@@ -98,6 +103,7 @@ final class StepRunner {
                     step.firstArgument(),
                     Stream.of(step.arguments().split(" ")).skip(1).toArray(String[]::new)));
       case FOLLOW_ADVICE -> followAdvice(step.arguments());
+      case RUN_ADVICE -> runAdvice(step.arguments());
       case CRICTL_CHECK -> query(step, () -> checkWithCrictl(step.nodes().get(0)));
       case NEW_CLIENTS -> workload.writeWithNewClients(Integer.parseInt(step.arguments()));
     }
@@ -171,16 +177,36 @@ final class StepRunner {
    */
   private void followAdvice(String endOfCommand) {
     long start = System.currentTimeMillis();
-    Pattern command = Pattern.compile("kubectl -n .*" + Pattern.quote(endOfCommand));
     Wait.until("status advises " + endOfCommand, () -> {
-      String status = assertDoesNotThrow(observer::runStatus);
-      Matcher advice = command.matcher(status);
-      if (advice.find()) {
-        site.sh(advice.group());
-        return true;
-      }
-      return observer.hasResumedSince(start);
+      Optional<String> command = findAdvice(endOfCommand);
+      command.ifPresent(site::sh);
+      return command.isPresent() || observer.hasResumedSince(start);
     });
+  }
+
+  /** Waits until status prints the kubectl command with a given end, and runs it once. */
+  private void runAdvice(String endOfCommand) {
+    String command = Wait.forResult(
+        "status advises " + endOfCommand,
+        () -> findAdvice(endOfCommand).orElseThrow(() -> new AssertionError("No such command")));
+    Matcher deletion = DELETED_POD.matcher(command);
+    if (deletion.find()) {
+      String node =
+          site.namespace().kubectl("get", "pod", deletion.group(1), "-o=jsonpath={.spec.nodeName}");
+      observer
+          .history()
+          .append(new RestartsAllowed(
+              System.currentTimeMillis(), Integer.parseInt(node.strip().replace("node-", "")), 1));
+    }
+    System.out.println(site.sh(command));
+  }
+
+  private Optional<String> findAdvice(String endOfCommand) {
+    return Pattern.compile("kubectl .*" + Pattern.quote(endOfCommand))
+        .matcher(assertDoesNotThrow(observer::runStatus))
+        .results()
+        .findFirst()
+        .map(MatchResult::group);
   }
 
   private String checkWithCrictl(int node) throws IOException {

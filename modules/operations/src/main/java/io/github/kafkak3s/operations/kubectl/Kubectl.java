@@ -64,6 +64,10 @@ public final class Kubectl implements ClusterQueries {
       "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
           + " /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat";
 
+  /** A shell script that prints the usage report, and its age in seconds by the pod's own clock. */
+  private static final String USAGE_SCRIPT =
+      "written=$(date -r /tmp/usage +%s) && echo age=$(($(date +%s) - written)); cat /tmp/usage";
+
   private static final int LOG_LINES = 2000;
 
   private static final int MAX_BYTES = 64 << 20;
@@ -249,7 +253,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult usageReport(String pod) {
-    return runKubectl(List.of("exec", pod, "-c", "kafka", "--", "cat", "/tmp/usage"));
+    return runKubectl(List.of("exec", pod, "-c", "kafka", "--", "sh", "-c", USAGE_SCRIPT));
   }
 
   @Override

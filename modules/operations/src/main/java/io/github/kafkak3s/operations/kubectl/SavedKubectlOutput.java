@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * {@code options.txt}, {@code brokers.txt}, {@code log-dirs.txt}, {@code secrets.txt},
  * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json}, {@code roles.json},
  * {@code provisioner-report.json}, {@code <pod>.backup.report}, {@code <pod>.restore.report},
- * {@code cpu/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}. Only
- * {@code objects.json} is required.
+ * {@code cpu/<pod>.txt}, {@code usage/<pod>.txt} and {@code logs/<pod>.<container>[.previous].txt}.
+ * Only {@code objects.json} is required.
  */
 public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   public static final String COMMITTED_DIRECTORY = "committed";
@@ -30,7 +30,7 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
    * from the pod and container names in the saved output.
    */
   private static final Pattern ALLOWED_FILE_NAME =
-      Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
+      Pattern.compile("((logs|cpu|usage)/)?[a-z0-9][-a-z0-9.]*");
 
   @Override
   public QueryResult pods() {

@@ -226,6 +226,7 @@ class DataSafetyTest {
         Malformed line in checkpoint file [DIR/orders-0/leader-epoch-checkpoint]: ?
         Malformed line in checkpoint file [DIR/orders-0/partition.metadata]: ?
         File ended prematurely
+        Record is corrupt (stored crc = 1, computed crc = 2)
         OutOfMemoryError: Map failed
         OutOfMemoryError: Java heap space
         Cannot allocate memory

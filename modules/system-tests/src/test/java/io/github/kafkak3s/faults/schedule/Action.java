@@ -20,6 +20,7 @@ public enum Action implements Verb {
   NO_WRITES(DURATION),
 
   STATUS(""),
+  FIRST_PROBLEM(""),
   LOG(NODES),
   TOOL(NODES + " kafka-[a-z-]+ .+"),
   IN_POD(NODES + " .+"),
@@ -27,6 +28,7 @@ public enum Action implements Verb {
   SH(".+"),
   MVN(".+"),
   FOLLOW_ADVICE(".+"),
+  RUN_ADVICE(".+"),
   CRICTL_CHECK("[1-3]"),
   NEW_CLIENTS("[1-9][0-9]?");
 

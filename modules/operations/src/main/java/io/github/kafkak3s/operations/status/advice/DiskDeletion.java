@@ -31,7 +31,9 @@ public record DiskDeletion(StatusContext context) {
     }
     List<String> pods =
         problem.pods().isEmpty() ? context.podNames(pod -> !pod.isServing()) : problem.pods();
-    return problem.withMoreHelp(dataLossWarning(pods));
+    return problem
+        .withMoreHelp(dataLossWarning(pods))
+        .withMoreHelp(new ReplicaRepair(context).beforeDiscarding(pods));
   }
 
   /**
@@ -87,6 +89,13 @@ public record DiskDeletion(StatusContext context) {
       if (!context.committed().protectsNewDisks()) {
         lines.add(erasureWarning(context.committed()));
       }
+    }
+    List<String> damaged = context.podNames(
+        pod -> !pods.contains(pod.name()) && !context.findings(pod).damage().isEmpty());
+    if (!damaged.isEmpty()) {
+      lines.add(deletionOf(brokers)
+          + " can lose the last intact copy of some records. First repair the damage on "
+          + NameLists.joinNames(damaged));
     }
     return Help.lines(lines);
   }

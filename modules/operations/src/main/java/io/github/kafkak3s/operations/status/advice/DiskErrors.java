@@ -270,6 +270,16 @@ public final class DiskErrors {
                       + " <id>\" into the damaged file. To find the id, look for the topic's"
                       + " TOPIC_RECORD in the output of kafka-dump-log.sh --cluster-metadata-decoder")
               .withQuotedValues(match.group(1))),
+      // Only the reader of the metadata treats a wrong CRC as fatal.
+      KnownError.when(
+          "Record is corrupt \\(stored crc = \\d+, computed|Error loading metadata log record"
+              + "|minimum record overhead.*__cluster_metadata",
+          error -> !error.pod().isServing(),
+          (error, match) -> Problem.error(
+                  "The cluster metadata on the disk of " + error.pod().name() + " is damaged")
+              .withHelp(
+                  "do not delete individual files. Follow docs/damaged-disks.md, \"Damaged metadata\"")
+              .withTraits(Trait.REPLACES_DISK)),
       KnownError.of(
           "File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in",
           (error, match) -> Problem.error("A file on the disk is damaged")

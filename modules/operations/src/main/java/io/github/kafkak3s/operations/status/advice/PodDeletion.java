@@ -71,8 +71,10 @@ public record PodDeletion(StatusContext context) {
         : samePvcCondition(claims.get(0)) + deletePvcsCommand(claims) + " --wait=false && ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("other Kafka nodes have a copy of all the pod's data, so it is safe to run " + first
-            + deletePodsCommand(List.of(pod)));
+        .orElse(Help.lines(
+            new ReplicaRepair(context).beforeDiscarding(List.of(pod.name())),
+            "other Kafka nodes have a copy of all the pod's data, so it is safe to run " + first
+                + deletePodsCommand(List.of(pod))));
   }
 
   /**

@@ -8,6 +8,8 @@ import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
+import io.github.kafkak3s.operations.status.diagnosis.damage.LoggedDamage;
+import io.github.kafkak3s.operations.status.diagnosis.damage.ReportedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.OfflinePartitions;
@@ -15,6 +17,7 @@ import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
+import io.github.kafkak3s.operations.status.diagnosis.nodes.ClockProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.NodeProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.DeclaredVolumeProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.FinalizerProblems;
@@ -83,6 +86,7 @@ public final class Diagnosis {
     }
     checkKubernetesNodes();
     checkNetwork();
+    checkDamage();
     checkCertificates();
     checkPods();
     checkRollout();
@@ -107,6 +111,16 @@ public final class Diagnosis {
   private void checkKubernetesNodes() {
     results.put(Check.KUBERNETES_NODES, new NodeProblems(context, context.kafka()).findProblems());
     results.put(Check.CPU_SHORTAGE, cpuShortage);
+    ClockProblems clocks = new ClockProblems(context);
+    results.put(Check.STOPPED_BY_CLOCK, clocks.diagnoseStoppedNodes());
+    results.put(Check.CLOCK_OFFSETS, clocks.diagnoseOffsets());
+  }
+
+  private void checkDamage() {
+    results.put(Check.REPORTED_DAMAGE, new ReportedDamage(context).findProblems());
+    LoggedDamage logged = new LoggedDamage(context);
+    results.put(Check.LOGGED_DAMAGE, logged.diagnoseFailingReads());
+    results.put(Check.TRUNCATIONS, logged.diagnoseTruncations());
   }
 
   private void checkNetwork() {

@@ -1,9 +1,10 @@
 package io.github.kafkak3s.operations.status.model;
 
-import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.operations.status.text.Sizes;
+import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,8 +22,8 @@ import java.util.TreeMap;
  * @param diskLatency the latency of the slowest disk
  * @param waitsWithNewDisk whether the broker is held back, because it has a new disk
  * @param blockedElections the offline partitions that the agent has failed to give a leader
- * @param outdatedTime the time of a report that was too old to use, as when the pod's clock is
- *     behind
+ * @param time the time of the report on the pod's clock, even if the report is too old to use
+ * @param age the age of the report, as measured in the pod; empty in saved output
  */
 public record NodeUsage(
     Optional<Space> heap,
@@ -35,8 +36,10 @@ public record NodeUsage(
     DiskLatency diskLatency,
     boolean waitsWithNewDisk,
     Map<String, ElectionObstacle> blockedElections,
-    Optional<Instant> outdatedTime) {
-  public static final NodeUsage UNKNOWN = withoutValues(Optional.empty());
+    AgentFindings findings,
+    Optional<Instant> time,
+    Optional<Duration> age) {
+  public static final NodeUsage UNKNOWN = withoutValues(Optional.empty(), Optional.empty());
 
   /** The age at which a report is ignored. It allows for clocks that differ. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -66,10 +69,15 @@ public record NodeUsage(
     Map<String, Long> values = new TreeMap<>();
     text.lines()
         .map(line -> line.split("=", 2))
-        .filter(pair -> pair.length == 2 && Digits.isNumber(pair[1], 18))
+        .filter(pair -> pair.length == 2 && pair[1].matches("-?[0-9]{1,18}"))
         .forEach(pair -> values.put(pair[0], Long.parseLong(pair[1])));
-    if (values.getOrDefault("time", 0L) < now.minus(MAX_AGE).getEpochSecond()) {
-      return withoutValues(Optional.ofNullable(values.get("time")).map(Instant::ofEpochSecond));
+    Optional<Instant> time =
+        Optional.ofNullable(values.get("time")).flatMap(Timestamps::ofEpochSecond);
+    Optional<Duration> age = Optional.ofNullable(values.get("age")).map(Duration::ofSeconds);
+    AgentFindings findings = new AgentFindings(values);
+    if (time.isEmpty()
+        || age.orElseGet(() -> estimateAge(time.get(), findings, now)).compareTo(MAX_AGE) > 0) {
+      return withoutValues(time, age);
     }
     Map<String, Duration> expirations = new TreeMap<>();
     withPrefix(values, "producerIds.expirationMillis.")
@@ -93,10 +101,21 @@ public record NodeUsage(
             Duration.ofMillis(values.getOrDefault("disk.waitMillis", 0L))),
         values.containsKey("newDisk.waiting"),
         blocked,
-        Optional.empty());
+        findings,
+        time,
+        age);
   }
 
-  private static NodeUsage withoutValues(Optional<Instant> outdatedTime) {
+  /** Returns the age of a saved report, by the latest of the pod's own and its peers' clocks. */
+  private static Duration estimateAge(Instant time, AgentFindings findings, Instant now) {
+    return Duration.between(time, now)
+        .plus(findings.clockOffsets().values().stream()
+            .filter(Duration::isNegative)
+            .min(Comparator.naturalOrder())
+            .orElse(Duration.ZERO));
+  }
+
+  private static NodeUsage withoutValues(Optional<Instant> time, Optional<Duration> age) {
     return new NodeUsage(
         Optional.empty(),
         Optional.empty(),
@@ -108,14 +127,17 @@ public record NodeUsage(
         new DiskLatency(Duration.ZERO, Duration.ZERO),
         false,
         Map.of(),
-        outdatedTime);
+        AgentFindings.NONE,
+        time,
+        age);
   }
 
+  /** Returns whether the heap, the disk, the connections and the producer ids are all unknown. */
   public boolean isUnknown() {
-    return equals(withoutValues(outdatedTime));
+    return heap.isEmpty() && disk.isEmpty() && connections().isEmpty() && producerIds.isEmpty();
   }
 
-  private static Map<String, Long> withPrefix(Map<String, Long> values, String prefix) {
+  static Map<String, Long> withPrefix(Map<String, Long> values, String prefix) {
     Map<String, Long> selected = new TreeMap<>();
     values.forEach((key, value) -> {
       if (key.startsWith(prefix)) {
@@ -149,6 +171,8 @@ public record NodeUsage(
         diskLatency,
         waitsWithNewDisk,
         blockedElections,
-        outdatedTime);
+        findings,
+        time,
+        age);
   }
 }

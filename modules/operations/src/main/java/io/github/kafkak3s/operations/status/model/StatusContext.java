@@ -5,6 +5,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.model.ContainerState.Termination;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -82,6 +83,19 @@ public record StatusContext(
         .reportedUsage(pod)
         .withFallbackDisk(
             committed.nodeId(pod).flatMap(kafka().logDirs()::fullestDisk).map(LogDirs.Disk::space));
+  }
+
+  public AgentFindings findings(PodState pod) {
+    return details.reportedUsage(pod.name()).findings();
+  }
+
+  /** Returns the time on the clock of a pod, which its log uses. That clock may be wrong. */
+  public Instant clockOf(PodState pod) {
+    NodeUsage usage = details.reportedUsage(pod.name());
+    return usage
+        .time()
+        .map(written -> written.plus(usage.age().orElse(Duration.ZERO)))
+        .orElse(time);
   }
 
   /** Returns the Namespace object, if the user has permission to list namespaces. */

@@ -96,6 +96,21 @@ public record ConsoleReport(StatusContext context) {
     return Lines.formatTable(rows);
   }
 
+  /** Returns when each pod's disks were last verified; empty if no pod verifies them. */
+  public Optional<String> verificationLine() {
+    List<String> pods = context.kafkaPods(pod -> context.findings(pod).verifiesDisks()).stream()
+        .map(pod -> pod.name() + " "
+            + context
+                .findings(pod)
+                .lastVerification()
+                .map(time -> "at " + Timestamps.format(time))
+                .orElse("not yet"))
+        .toList();
+    return pods.isEmpty()
+        ? Optional.empty()
+        : Optional.of("  disks last verified: " + String.join(", ", pods));
+  }
+
   public List<String> clusterLines(
       PendingMoves moves, ManifestDrift differences, Provisioning provisioning) {
     KafkaState kafka = context.kafka();

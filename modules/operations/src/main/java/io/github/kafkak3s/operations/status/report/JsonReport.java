@@ -16,6 +16,7 @@ import io.github.kafkak3s.operations.status.model.Quorum;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -133,7 +134,9 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         "producerIds",
         usage.producerIds().orElse(null),
         "disk",
-        usage.disk().map(JsonReport::spaceToJson).orElse(null));
+        usage.disk().map(JsonReport::spaceToJson).orElse(null),
+        "lastVerified",
+        usage.findings().lastVerification().map(Instant::toString).orElse(null));
   }
 
   private static Map<String, Object> spaceToJson(NodeUsage.Space space) {

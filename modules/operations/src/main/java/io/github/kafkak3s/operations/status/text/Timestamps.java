@@ -24,6 +24,13 @@ public final class Timestamps {
     }
   }
 
+  /** Converts a number from a report, which may be out of range. */
+  public static Optional<Instant> ofEpochSecond(long seconds) {
+    return seconds >= 0 && seconds <= Instant.MAX.getEpochSecond()
+        ? Optional.of(Instant.ofEpochSecond(seconds))
+        : Optional.empty();
+  }
+
   /** Parses the timestamp in a field of an object. */
   public static Optional<Instant> parseField(K8sObject object, String... path) {
     return parse(object.node().textAt(path));

@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.diagnosis.backups;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.operations.status.advice.ReplicaRepair;
 import io.github.kafkak3s.operations.status.model.BackupJob;
 import io.github.kafkak3s.operations.status.model.BackupReport;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
@@ -140,7 +141,11 @@ final class BackupSchedules {
         .withEvidence(startErrors.stream())
         .withHelp(
             job.stuckRunAdvice(context),
-            "find and fix the cause. Then start a backup: " + job.startCommand(context)));
+            isDamaged ? new ReplicaRepair(context).forDamageFoundByBackup() : "",
+            (isDamaged
+                    ? "after the repair, start a backup: "
+                    : "find and fix the cause. Then start a backup: ")
+                + job.startCommand(context)));
   }
 
   private Optional<Problem> diagnoseNightlyJob(BackupJob job) {

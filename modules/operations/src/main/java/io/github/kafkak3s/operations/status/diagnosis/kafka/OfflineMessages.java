@@ -17,6 +17,46 @@ final class OfflineMessages {
             + " records from being erased");
   }
 
+  static Problem shortLog(String pod, String partitions) {
+    return Problem.warning(
+            pod + " has lost records of " + partitions + ", so its disk is damaged or old")
+        .withEffect("will not start until other brokers lead these partitions")
+        .withHelp(
+            "start any absent broker, and keep all disks. This wait protects the other replicas from being erased",
+            RUNBOOK);
+  }
+
+  static Problem comparing() {
+    return Problem.info("After an outage, brokers compare their logs with the other replicas")
+        .withEffect("will start after the comparison")
+        .withHelp("wait. The comparison needs a majority of the controllers");
+  }
+
+  static Problem awaitsRequest(String partitions, String absent, String electCommand) {
+    return KafkaMessages.offlinePartitions(partitions, absent)
+        .withHelp(
+            "the brokers hold no election by themselves, because automaticRecovery is false",
+            startAgain(absent),
+            "to elect the most complete running replicas, and discard any records that they lack, run "
+                + electCommand,
+            RUNBOOK);
+  }
+
+  static Problem hasOnlyShortLogs(
+      String partitions, String absent, String startCommand, String restoreAdvice) {
+    return KafkaMessages.offlinePartitions(partitions, absent)
+        .withHelp(
+            startAgain(absent),
+            "to start a waiting broker, and discard the records that it lacks, run " + startCommand,
+            restoreAdvice);
+  }
+
+  private static String startAgain(String absent) {
+    return absent.isEmpty()
+        ? ""
+        : "if you can, start " + absent + " again without replacing any disk";
+  }
+
   static Problem allDisksNew(String startCommand, String restoreAdvice) {
     return Problem.error("All brokers have new disks, but the cluster has topics")
         .withEffect("will not start until you give up the records of the old disks")
@@ -29,7 +69,7 @@ final class OfflineMessages {
   static Problem awaitsAbsentBrokers(String partitions, String absent, String electCommand) {
     return KafkaMessages.offlinePartitions(partitions, absent)
         .withHelp(
-            "if you can, start " + absent + " again without replacing any disk",
+            startAgain(absent),
             "if the partitions stay offline for two minutes, the newest records may be only on "
                 + absent + ", or the running replicas differ",
             "to discard such records for good, elect the most complete running replicas: "
@@ -80,7 +120,7 @@ final class OfflineMessages {
         .withHelp(
             absent.isEmpty()
                 ? "all replicas of these partitions have lost their disks"
-                : "if you can, start " + absent + " again without replacing any disk",
+                : startAgain(absent),
             "to discard all records of these partitions, and start them empty, run " + startCommand,
             restoreAdvice);
   }

@@ -5,32 +5,65 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
+import io.github.kafkak3s.operations.status.model.AgentFindings;
+import io.github.kafkak3s.operations.status.model.AgentFindings.Hold;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports the brokers that wait with a new disk, and explains how replicated partitions without a
- * leader come back. The brokers elect a leader by themselves if that loses nothing, so the advice
- * here is for the cases in which a person must decide.
+ * Reports the brokers that wait with a new disk or a short log, and explains how replicated
+ * partitions without a leader come back. The brokers elect a leader by themselves if that loses
+ * nothing, so the advice here is for the cases in which a person must decide.
  */
 public record OfflinePartitions(StatusContext context) {
   /** How long a broker with a new disk may wait without any need for action. */
   private static final int USUAL_WAIT_MINUTES = 2;
 
   /** Reports the brokers that do not start because they could erase other replicas. */
-  public Optional<Problem> diagnoseWaitingBrokers() {
-    List<PodState> waiting = waitingPods();
+  public List<Problem> diagnoseWaitingBrokers() {
+    List<Problem> problems = new ArrayList<>();
+    diagnoseNewDisks().ifPresent(problems::add);
+    for (PodState pod : context.kafkaPods(each -> !each.isServing() && !hasNewDisk(each))) {
+      diagnoseHold(pod)
+          .ifPresent(problem -> problems.add(problem
+              .withPods(List.of(pod.name()))
+              .withSeverity(isOverdue(pod) ? Severity.WARNING : Severity.INFO)));
+    }
+    return problems;
+  }
+
+  private Optional<Problem> diagnoseHold(PodState pod) {
+    AgentFindings findings = context.findings(pod);
+    if (findings.has(Hold.SHORT_LOG)) {
+      return Optional.of(OfflineMessages.shortLog(
+          pod.name(), NameLists.joinNames(findings.subjectsOf(Hold.SHORT_LOG))));
+    }
+    return findings.has(Hold.COMPARING)
+        ? Optional.of(OfflineMessages.comparing())
+        : Optional.empty();
+  }
+
+  private boolean isOverdue(PodState pod) {
+    return context.isOlderThan(pod.runningSince(), USUAL_WAIT_MINUTES);
+  }
+
+  private boolean hasNewDisk(PodState pod) {
+    return context.details().reportedUsage(pod.name()).waitsWithNewDisk();
+  }
+
+  private Optional<Problem> diagnoseNewDisks() {
+    List<PodState> waiting = waitingPods().stream().filter(this::hasNewDisk).toList();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
     List<String> names = PodState.names(waiting);
-    boolean isOverdue = waiting.stream()
-        .allMatch(pod -> context.isOlderThan(pod.runningSince(), USUAL_WAIT_MINUTES));
+    boolean isOverdue = waiting.stream().allMatch(this::isOverdue);
     // With a quorum, the brokers of a cluster without topics would have started by now.
     boolean areAllDisksLost = isOverdue
         && names.size() == context.committed().brokers().size()
@@ -68,7 +101,16 @@ public record OfflinePartitions(StatusContext context) {
       Problem problem = absent.isEmpty()
           ? OfflineMessages.awaitsLostDisks(partitions, elect)
           : OfflineMessages.awaitsAbsentBrokers(partitions, absent, elect);
+      if (!context.usage(running.get(0)).findings().recoversAutomatically()) {
+        problem = OfflineMessages.awaitsRequest(partitions, absent, elect);
+      }
       return new BlockedElections(context, offline, running.get(0)).explain(problem);
+    }
+    List<String> shortened =
+        context.podNames(pod -> waiting.contains(pod.name()) && !hasNewDisk(pod));
+    if (!shortened.isEmpty()) {
+      return OfflineMessages.hasOnlyShortLogs(
+          partitions, absent, startCommand(shortened.get(0)), restoreAdvice());
     }
     return waiting.isEmpty()
         ? general
@@ -81,6 +123,9 @@ public record OfflinePartitions(StatusContext context) {
   }
 
   private String startCommand(String pod) {
+    if (context.details().reportedUsage(pod).findings().has(Hold.SHORT_LOG)) {
+      return exec(pod, "touch /tmp/start-broker");
+    }
     KafkaNode node = context.committed().node(pod).orElseThrow();
     return exec(
         pod, "rm " + node.logDirectories().get(0).path() + "/" + NewDiskProtection.MARKER_FILE);
@@ -93,7 +138,7 @@ public record OfflinePartitions(StatusContext context) {
   private List<PodState> waitingPods() {
     return context.kafkaPods(pod -> !pod.isServing()
         && context.committed().isBrokerPod(pod.name())
-        && context.details().reportedUsage(pod.name()).waitsWithNewDisk());
+        && (hasNewDisk(pod) || context.findings(pod).has(Hold.SHORT_LOG)));
   }
 
   private List<String> replicaPods(List<Partition> partitions) {

@@ -5,7 +5,6 @@ import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +17,7 @@ public record RejectedTimestamps(StatusContext context) {
   public Optional<Problem> diagnose() {
     List<PodState> pods = context.kafkaPods(pod -> context
         .log(pod)
-        .hasExceptionSince(clockOf(pod).minus(LOOKBACK), "InvalidTimestampException"));
+        .hasExceptionSince(context.clockOf(pod).minus(LOOKBACK), "InvalidTimestampException"));
     if (pods.isEmpty()) {
       return Optional.empty();
     }
@@ -33,10 +32,5 @@ public record RejectedTimestamps(StatusContext context) {
                     + " and on the producer's machine",
                 "enable time synchronization on the machine that is wrong. Without a clock battery, a machine is behind after a power cut",
                 "if the timestamps are intended, raise the topic's message.timestamp.after.max.ms or message.timestamp.before.max.ms"));
-  }
-
-  /** Returns the time on the clock of a pod, which its log uses. That clock may be far behind. */
-  private Instant clockOf(PodState pod) {
-    return context.usage(pod.name()).outdatedTime().orElse(context.time());
   }
 }

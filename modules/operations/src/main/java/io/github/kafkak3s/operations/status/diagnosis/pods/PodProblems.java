@@ -92,7 +92,7 @@ public record PodProblems(StatusContext context) {
    */
   private Optional<Problem> diagnoseContainerFailure(
       PodState pod, ContainerState container, Termination termination) {
-    if (container.hasOutlivedFailure(context.time())) {
+    if (isFailurePast(pod, container, termination)) {
       return Optional.empty();
     }
     Problem problem = new ProcessProblems(context).diagnoseFailure(pod, container, termination);
@@ -119,6 +119,20 @@ public record PodProblems(StatusContext context) {
     String delete = new PodDeletion(context).safeDeletionAdvice(List.of(pod));
     return Optional.of(ProcessMessages.correctedSecret(delete)
         .withEvidence(termination.finishedAt().orElse(Instant.MIN), problem.cause()));
+  }
+
+  private boolean isFailurePast(PodState pod, ContainerState container, Termination termination) {
+    boolean isKilled = termination.exitCode() > 128 && !termination.reason().equals("OOMKilled");
+    if (isKilled && context.findings(pod).isHeld()) {
+      // The startup probe restarts a container in which the agent holds Kafka back.
+      return true;
+    }
+    // On a busy machine, one start can take much longer than the last to reach the same error.
+    boolean mayFailAgain = container.isFailing()
+        && !container.hasStarted()
+        && (!context.isOlderThan(container.runningSince(), 2)
+            || context.log(pod).hasFatalError());
+    return container.hasOutlivedFailure(context.time()) && !mayFailAgain;
   }
 
   private static Problem withAffectedPod(PodState pod, Problem problem, String effect) {
@@ -160,7 +174,11 @@ public record PodProblems(StatusContext context) {
       return withAffectedPod(pod, image.get(), CANNOT_START);
     }
     String waiting = container.waitingReason();
-    Optional<Termination> failure = container.failure();
+    Optional<Termination> failure = container
+        .failure()
+        .or(() -> container
+            .lastTermination()
+            .filter(end -> end.exitCode() == 0 && waiting.equals("CrashLoopBackOff")));
     boolean isSetUp = container.isAwaitingFirstStart();
     if (isSetUp && failure.isEmpty()) {
       return diagnosePodSetup(pod);

@@ -1,0 +1,95 @@
+package io.github.kafkak3s.operations.status.diagnosis.nodes;
+
+import io.github.kafkak3s.operations.status.advice.PodDeletion;
+import io.github.kafkak3s.operations.status.model.AgentFindings;
+import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reports wrong clocks. The alert uses the same threshold. */
+public record ClockProblems(StatusContext context) {
+  private static final Duration TOLERANCE = Duration.ofMinutes(5);
+
+  /** Reports the clocks that keep Kafka from running or from failing over. */
+  public List<Problem> diagnoseStoppedNodes() {
+    List<Problem> problems = new ArrayList<>();
+    for (PodState pod : context.kafkaPods()) {
+      AgentFindings findings = context.findings(pod);
+      if (findings.isHeldForClock()) {
+        problems.add(ClockMessages.farAhead(pod.nodeName())
+            .withPods(List.of(pod.name()))
+            .withEvidenceSample(offsetsFromPeers(pod)));
+      }
+      findings
+          .clockStepBack()
+          .ifPresent(step -> problems.add(ClockMessages.steppedBack(
+                  pod.nodeName(),
+                  findings.recoversAutomatically(),
+                  new PodDeletion(context).safeDeletionAdvice(List.of(pod)))
+              .withPods(List.of(pod.name()))
+              .withEvidence("Kafka's timers are frozen for " + format(step))));
+    }
+    return problems;
+  }
+
+  /**
+   * Reports the clocks that differ from most of their peers or, failing that, from this computer.
+   */
+  public List<Problem> diagnoseOffsets() {
+    List<PodState> outliers = context.kafkaPods(pod ->
+        2 * offsetsFromPeers(pod).size() > context.findings(pod).clockOffsets().size());
+    if (outliers.isEmpty()) {
+      return compareWithThisComputer();
+    }
+    return outliers.stream()
+        .filter(pod -> !context.findings(pod).isHeldForClock())
+        .map(pod -> ClockMessages.differsFromPeers(pod.nodeName())
+            .withPods(List.of(pod.name()))
+            .withEvidenceSample(offsetsFromPeers(pod)))
+        .toList();
+  }
+
+  private List<Problem> compareWithThisComputer() {
+    List<PodState> pods = context.kafkaPods(
+        pod -> context.usage(pod.name()).age().isPresent() && isLarge(offsetFromThisComputer(pod)));
+    if (pods.isEmpty()) {
+      return List.of();
+    }
+    return List.of(ClockMessages.differsFromThisComputer(NameLists.joinNames(
+            pods.stream().map(PodState::nodeName).distinct().sorted().toList()))
+        .withEvidence(
+            pods.stream().map(pod -> describe(pod, offsetFromThisComputer(pod), "this computer"))));
+  }
+
+  private Duration offsetFromThisComputer(PodState pod) {
+    return Duration.between(context.time(), context.clockOf(pod));
+  }
+
+  /** Describes the offsets that exceed the tolerance. */
+  private List<String> offsetsFromPeers(PodState pod) {
+    return context.findings(pod).clockOffsets().entrySet().stream()
+        .filter(peer -> isLarge(peer.getValue()))
+        .map(peer -> describe(pod, peer.getValue(), peer.getKey()))
+        .toList();
+  }
+
+  private static boolean isLarge(Duration offset) {
+    return offset.abs().compareTo(TOLERANCE) >= 0;
+  }
+
+  private static String describe(PodState pod, Duration offset, String reference) {
+    return pod.name() + " is " + format(offset.abs())
+        + (offset.isNegative() ? " behind " : " ahead of ") + reference;
+  }
+
+  private static String format(Duration duration) {
+    return duration.toDays() < 3
+        ? Timestamps.format(duration)
+        : duration.plusHours(12).toDays() + " days";
+  }
+}

@@ -1,0 +1,113 @@
+package io.github.kafkak3s.operations.status.model;
+
+import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The results of the checks that a Kafka node's agent runs on its disks, its clock and the pod
+ * network. Pods with defaults version 12 or earlier report none.
+ *
+ * @param values the entries of the usage report
+ */
+public record AgentFindings(Map<String, Long> values) {
+  static final AgentFindings NONE = new AgentFindings(Map.of());
+
+  /** The kinds of damage. The names are part of the report. */
+  public enum DamageKind {
+    BATCH,
+    GAP,
+    TIME_INDEX,
+    SNAPSHOT,
+    UNREADABLE
+  }
+
+  /** The damage in one replica. */
+  public record Damage(DamageKind kind, String partition, long offset) {
+    public boolean isInMetadata() {
+      return partition.equals("__cluster_metadata-0");
+    }
+  }
+
+  /** The reasons for which the agent holds Kafka back. The names are part of the report. */
+  public enum Hold {
+    COMPARING,
+    SHORT_LOG,
+    FOREIGN_DISK,
+    DAMAGE
+  }
+
+  public List<Damage> damage() {
+    List<Damage> all = new ArrayList<>();
+    for (DamageKind kind : DamageKind.values()) {
+      withPrefix("damage." + kind + ".")
+          .forEach((partition, offset) -> all.add(new Damage(kind, partition, offset)));
+    }
+    return all;
+  }
+
+  public List<String> partitionsUnderRepair() {
+    return List.copyOf(withPrefix("repair.").keySet());
+  }
+
+  public boolean has(Hold hold) {
+    return values.containsKey("hold." + hold) || !subjectsOf(hold).isEmpty();
+  }
+
+  /** Returns the partitions with a short log, or the pods with a disk of another installation. */
+  public List<String> subjectsOf(Hold hold) {
+    return List.copyOf(withPrefix("hold." + hold + ".").keySet());
+  }
+
+  public boolean isHeld() {
+    return Stream.of(Hold.values()).anyMatch(this::has) || isHeldForClock();
+  }
+
+  /** Returns whether the pod verifies its disks, and has the command that repairs a replica. */
+  public boolean verifiesDisks() {
+    return values.containsKey("scrub.completed");
+  }
+
+  /** Returns the end of the last full verification of the pod's disks. */
+  public Optional<Instant> lastVerification() {
+    return Optional.ofNullable(values.get("scrub.completed"))
+        .filter(seconds -> seconds > 0)
+        .flatMap(Timestamps::ofEpochSecond);
+  }
+
+  /** Returns the time by which this clock is ahead of each peer's clock, by pod name. */
+  public Map<String, Duration> clockOffsets() {
+    Map<String, Duration> offsets = new TreeMap<>();
+    withPrefix("clock.offsetMillis.")
+        .forEach((host, millis) -> offsets.put(podOf(host), Duration.ofMillis(millis)));
+    return offsets;
+  }
+
+  public boolean isHeldForClock() {
+    return values.containsKey("clock.held");
+  }
+
+  /** Returns the time for which a step of the clock has frozen Kafka's timers. */
+  public Optional<Duration> clockStepBack() {
+    return Optional.ofNullable(values.get("clock.steppedBackMillis")).map(Duration::ofMillis);
+  }
+
+  /** Returns whether the agent may elect leaders and restart Kafka without a request. */
+  public boolean recoversAutomatically() {
+    return values.getOrDefault("automaticRecovery", 1L) != 0;
+  }
+
+  private Map<String, Long> withPrefix(String prefix) {
+    return NodeUsage.withPrefix(values, prefix);
+  }
+
+  private static String podOf(String host) {
+    return host.replaceFirst("\\..*", "");
+  }
+}
