@@ -58,3 +58,32 @@ tests:
           - {labels: '{alertname="KafkaDiskHung", pod="kafka-0"}', value: 1}
           - {labels: '{alertname="KafkaDiskSlow", pod="kafka-2"}', value: 1}
           - {labels: '{alertname="KafkaProducerIdsExpireEarly", pod="kafka-2"}', value: 1}
+  - name: partial failures fire
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_damaged_replicas{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 1x70}
+      - {series: 'kafka_node_scrub_age_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 2000000x70}
+      - {series: 'kafka_node_unreachable_peers{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 2x70}
+      - {series: 'kafka_node_clock_offset_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: -600x70}
+      - {series: 'kafka_node_under_min_isr_partitions{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 3x70}
+    promql_expr_test:
+      - expr: count by (alertname, pod) (max_over_time(ALERTS{alertstate="firing", alertname=~"Kafka(Replica|Disk|Peer|Clock|PartitionsBelow).*"}[70m]))
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="KafkaReplicaDamaged", pod="kafka-1"}', value: 1}
+          - {labels: '{alertname="KafkaDiskNotVerified", pod="kafka-1"}', value: 1}
+          - {labels: '{alertname="KafkaPeerUnreachable", pod="kafka-1"}', value: 1}
+          - {labels: '{alertname="KafkaClockWrong", pod="kafka-1"}', value: 1}
+          - {labels: '{alertname="KafkaPartitionsBelowMinIsr"}', value: 1}
+  - name: a rolling update, a weekly verification and a clock that differs by a minute do not fire
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_damaged_replicas{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0x70}
+      - {series: 'kafka_node_scrub_age_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 1200000x70}
+      - {series: 'kafka_node_unreachable_peers{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0 1 1 0 1 1 0x64}
+      - {series: 'kafka_node_clock_offset_seconds{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 60x70}
+      - {series: 'kafka_node_under_min_isr_partitions{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0 3 0x68}
+    promql_expr_test:
+      - expr: count by (alertname, pod) (max_over_time(ALERTS{alertstate="firing", alertname=~"Kafka(Replica|Disk|Peer|Clock|PartitionsBelow).*"}[70m]))
+        eval_time: 70m
+        exp_samples: []

@@ -249,6 +249,7 @@ state: ready pods without a quorum
 quorum: |
   org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum, deadlineMs=1797793850484, tries=1) timed out at 1797793850549 after 1 attempt(s)
 log: |
+  [2026-12-20 18:44:03,000] INFO [RaftManager id=0] Completed transition to ProspectiveState(epoch=4)
   [2026-12-20 18:44:04,444] WARN [RaftManager id=0] Connection to node 2 (kafka-2.kafka.kafka.svc.cluster.local/10.42.1.23:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
   [2026-12-20 18:44:05,444] WARN [RaftManager id=0] Connection to node 1 (kafka-1.kafka.kafka.svc.cluster.local/10.42.2.23:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
   [2026-12-20 18:44:06,444] WARN [RaftManager id=0] Connection to node 2 (kafka-2.kafka.kafka.svc.cluster.local/10.42.1.23:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
@@ -1525,10 +1526,12 @@ format: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
 log: "kafka-1 cannot form a new cluster: all controllers have empty disks, but bootstrap is false."
 ---
 state: broker whose packets are dropped
-at: [kafka-0, kafka-1, kafka-2]
-partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
-log: |
-  [2026-12-20 18:44:34,444] INFO [RaftManager id=0] Disconnecting from node 2 due to socket connection setup timeout. The timeout value is 9012 ms. (org.apache.kafka.clients.NetworkClient)
+bundle: smallest
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\tElr: \n"
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
 ---
 state: deleted bootstrap Service
 changes: {Service/kafka-bootstrap: null}
@@ -2722,3 +2725,124 @@ state: healthy with clocks that differ by a minute, and with the old report of a
 usage:
   kafka-1: time=1797788700 age=3600
   kafka-2: time=1797792360 age=0 clock.offsetMillis.kafka-0.kafka=60000 clock.offsetMillis.kafka-1.kafka=60000
+---
+state: node that drops large packets, with full ISRs
+bundle: smallest
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\tElr: \n\tTopic: t\tPartition: 1\tLeader: 2\tReplicas: 0,1,2\tIsr: 0,1,2\tElr: \n"
+links:
+  kafka-0: {kafka-2: LARGE_PACKETS_LOST}
+  kafka-1: {kafka-2: LARGE_PACKETS_LOST}
+  kafka-2: {kafka-0: LARGE_PACKETS_LOST, kafka-1: LARGE_PACKETS_LOST}
+---
+state: node with CoreDNS that accepts no connections
+bundle: smallest
+dns: [node-3]
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 2\tReplicas: 0,1,2\tIsr: 2\tElr: 1\n"
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+---
+state: node that accepts no connections, without ELR
+bundle: smallest
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 2\tReplicas: 0,1,2\tIsr: 2\tElr: \n"
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+---
+state: node that is cut off while the partitions are unknown
+bundle: smallest
+quorum: "org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum) timed out\n"
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
+---
+state: node that is cut off while another controller starts
+bundle: smallest
+at: [kafka-0]
+kafka: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
+---
+state: one broken link
+bundle: smallest
+links:
+  kafka-1: {kafka-2: UNREACHABLE}
+  kafka-2: {kafka-1: UNREACHABLE}
+---
+state: no pod reaches another node, or CoreDNS
+bundle: smallest
+quorum: "org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum) timed out\njava.net.UnknownHostException: Temporary failure in name resolution\n"
+links:
+  kafka-0: {kafka-1: UNREACHABLE, kafka-2: UNREACHABLE}
+  kafka-1: {kafka-0: UNREACHABLE, kafka-2: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
+---
+state: first deployment on a broken pod network
+bundle: smallest
+format: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+links:
+  kafka-0: {kafka-1: UNREACHABLE, kafka-2: UNREACHABLE}
+  kafka-1: {kafka-0: UNREACHABLE, kafka-2: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
+---
+state: firewall that rejects the ports of Kafka
+bundle: smallest
+links:
+  kafka-0: {kafka-2: PORT_CLOSED}
+  kafka-1: {kafka-2: PORT_CLOSED}
+---
+state: edited NetworkPolicy that blocks the probes of ready pods
+bundle: smallest
+changes: {NetworkPolicy/kafka: {spec: {ingress: []}}}
+links:
+  kafka-0: {kafka-1: PORT_CLOSED, kafka-2: PORT_CLOSED}
+  kafka-1: {kafka-0: PORT_CLOSED, kafka-2: PORT_CLOSED}
+  kafka-2: {kafka-0: PORT_CLOSED, kafka-1: PORT_CLOSED}
+---
+state: failed probes of a dead node
+bundle: smallest
+unreachable: [kafka-2]
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+---
+state: failed probes of a frozen pod, which cannot reach itself
+bundle: smallest
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:35:00Z"}}}
+links:
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+  kafka-2: {kafka-2: UNREACHABLE}
+---
+state: failed probes of a starting pod
+bundle: smallest
+at: [kafka-2]
+kafka: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+links:
+  kafka-0: {kafka-2: PORT_CLOSED}
+  kafka-1: {kafka-2: PORT_CLOSED}
+---
+state: healthy although a report still has a repaired link
+bundle: smallest
+links: {}
+usage: {kafka-0: network.UNREACHABLE.kafka-2.kafka=9, kafka-2: network.UNREACHABLE.kafka-0.kafka=9}
+---
+state: broken link in saved reports
+bundle: smallest
+links: saved
+usage: {kafka-0: network.UNREACHABLE.kafka-2.kafka=9, kafka-1: network.UNREACHABLE.kafka-2.kafka=1, kafka-2: network.OK.kafka-0.kafka=9}
+---
+state: query of the quorum that only times out
+bundle: smallest
+quorum: "org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum) timed out\n"
+---
+state: node with a broker and a dedicated controller that is cut off
+bundle: dedicated
+links:
+  orders-brokers-0: {orders-brokers-2: UNREACHABLE}
+  orders-brokers-1: {orders-brokers-2: UNREACHABLE}
+  orders-brokers-2: {orders-brokers-0: UNREACHABLE, orders-brokers-1: UNREACHABLE}

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.github.kafkak3s.faults.schedule.Schedule;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.util.List;
 /** The lab with a cluster that Flux has deployed for the fault test. */
 final class FaultSite {
   private static final String CHECKLIST = "checklist";
+  private static final String BLOCKED_AT_FIRST = "blocked-at-first";
   private static final String RELEASED = "released/";
 
   private final String name;
@@ -44,13 +47,45 @@ final class FaultSite {
     }
     project().mvn("secrets");
     cluster.applyManifests();
-    sh("kubectl create -f target/kafka-k3s/secrets/kafka");
+    if (name.equals(BLOCKED_AT_FIRST)) {
+      startPodsWithoutNetwork();
+    } else {
+      createSecrets();
+    }
     if (name.equals(CHECKLIST)) {
       sh("kubectl create -f " + BackupFixture.STORAGE_FILE);
     }
     lab.setServerCount(1);
     cluster.awaitRolloutWithoutRestarts();
     isReusable = true;
+  }
+
+  /** Lets the pods start, which wait for their Secrets. */
+  private void createSecrets() {
+    sh("kubectl create -f target/kafka-k3s/secrets/kafka");
+  }
+
+  /** Blocks all traffic between the nodes' pods, until that is the first problem of status. */
+  private void startPodsWithoutNetwork() {
+    try {
+      Lab.KAFKA_NODES.forEach(node -> lab.run("pod-network " + node + " all"));
+      createSecrets();
+      long start = System.currentTimeMillis();
+      Wait.until("status names the pod network", () -> {
+        String log = project().startMvn("status").awaitExit().output();
+        String first = log.lines()
+            .filter(line -> line.matches("\\[(ERROR|WARNING)].*"))
+            .findFirst()
+            .orElse("");
+        assertTrue(
+            first.contains("The pod network is broken between node-1, node-2 and node-3"), log);
+        return log.contains("clients cannot write");
+      });
+      System.out.println("status named the pod network after "
+          + (System.currentTimeMillis() - start) / 1000 + " s");
+    } finally {
+      Lab.KAFKA_NODES.forEach(node -> lab.run("pod-network " + node + " repair"));
+    }
   }
 
   /** Provides the checklist's directories and backup storage, and returns its kafka.yaml. */

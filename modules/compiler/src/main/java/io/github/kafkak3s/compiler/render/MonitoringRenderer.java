@@ -47,6 +47,7 @@ public final class MonitoringRenderer {
             + readTemplate("certificate-alert.yaml")
             + (UsagePort.isScraped(cluster) ? readTemplate("usage-alerts.yaml") : "")
             + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
+            + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
             + provisionerAlerts(cluster),
         cluster));
     return GenericObject.createCustomResource(

@@ -91,4 +91,11 @@ public interface ClusterQueries {
 
   /** Returns the JSON report of the provisioner's last pass. */
   QueryResult provisionerReport(String pod);
+
+  /**
+   * Opens connections from a container, and returns a line {@code <pod> <state>} for each target.
+   *
+   * @param agentPort the port for the test of large packets, or 0
+   */
+  QueryResult probeLinks(String pod, String container, int agentPort, List<ProbeTarget> targets);
 }

@@ -257,6 +257,16 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
+  public QueryResult probeLinks(
+      String pod, String container, int agentPort, List<ProbeTarget> targets) {
+    List<String> arguments = new ArrayList<>(List.of(
+        "exec", "-i", pod, "-c", container, "--", "bash", "-s", Integer.toString(agentPort)));
+    targets.forEach(target -> arguments.add(target.toArgument()));
+    String script = String.join("\n", Resources.readLines(Kubectl.class, "probe-links.sh"));
+    return runKubectl(Duration.ZERO, script + "\nexit\n", arguments);
+  }
+
+  @Override
   public QueryResult provisionerReport(String pod) {
     return runKubectl(
         List.of("exec", pod, "-c", "provision", "--", "cat", "/tmp/provision/report.json"));

@@ -122,6 +122,12 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   }
 
   @Override
+  public QueryResult probeLinks(
+      String pod, String container, int agentPort, List<ProbeTarget> targets) {
+    return new QueryResult("", "");
+  }
+
+  @Override
   public QueryResult provisionerReport(String pod) {
     return readSavedFile("provisioner-report.json");
   }

@@ -22,10 +22,11 @@ import java.util.stream.Stream;
 public record ToolPod(String pod, String container, String tool, String options) {
   /**
    * Client properties with shorter timeouts, so that a leaderless cluster is reported after 15
-   * seconds instead of 60.
+   * seconds instead of 60. A broker that is cut off leaves time to query another.
    */
   private static final String TIMEOUT_PROPERTIES =
-      "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n";
+      "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n"
+          + "socket.connection.setup.timeout.ms=4000\n";
 
   private static final Pattern CERTIFICATE_CHAIN_PROPERTY =
       Pattern.compile("ssl\\.keystore\\.certificate\\.chain=\\$\\{\\w+:([^:}]+):([^:}]+)}");

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -65,7 +66,8 @@ public record Status(
     // Compute the drift while the Kafka query is still running.
     ManifestDrift differences = DriftCollector.compare(context, queries);
     boolean isEarly = Background.completesWithin(
-        Duration.between(Instant.now(), firstLine), context.details().kafka());
+        Duration.between(Instant.now(), firstLine),
+        CompletableFuture.allOf(context.details().kafka(), context.details().brokenLinks()));
     ConsoleReport console = new ConsoleReport(context);
     lines.accept(console.headline(
         queries.describeSource(),

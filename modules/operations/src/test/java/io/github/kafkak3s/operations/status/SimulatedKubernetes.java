@@ -8,6 +8,7 @@ import io.github.kafkak3s.manifests.ReservedVolume;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
+import io.github.kafkak3s.operations.kubectl.ProbeTarget;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.collect.ClusterUnreachableException;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
  *       section can be {@code failed}
  *   <li>{@code cpu}: the Linux CPU statistics of all pods
  *   <li>{@code usage}: the entries of the usage report of each pod, separated by spaces
+ *   <li>{@code links}: the probes that fail, by source and target pod; {@code saved} if none can
+ *       run
  *   <li>{@code reports}: the reports of backups and restores, keyed like
  *       {@code kafka-0.backup.report}
  *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
@@ -156,6 +159,9 @@ final class SimulatedKubernetes implements ClusterQueries {
              containerStatuses: [
                {name: kafka, ready: true, restartCount: 0, state: {running: {startedAt: "%4$s"}}}]}}
           """.formatted(name, workload.name(), i + 1, TIME)));
+      if (stateValue("links") != null) {
+        applyMergePatch(pod, parseYamlMap("{status: {podIP: 10.42.%s.2}}".formatted(i + 1)));
+      }
       if (stateValue("older") != null) {
         setValueAtPath(pod, "spec/containers/0/args".split("/"), 0, List.of());
       }
@@ -497,6 +503,21 @@ final class SimulatedKubernetes implements ClusterQueries {
     String report = stateValue("usage") == null ? "" : stateValue("usage").textAt(pod);
     return new QueryResult(
         "time=" + queryTime().orElseThrow().getEpochSecond() + "\n" + report.replace(' ', '\n'),
+        "");
+  }
+
+  @Override
+  public QueryResult probeLinks(
+      String pod, String container, int agentPort, List<ProbeTarget> targets) {
+    if (isUnreachable(pod) || !(stateValue("links") instanceof YamlMap links)) {
+      return new QueryResult("", "");
+    }
+    return new QueryResult(
+        targets.stream()
+            .map(ProbeTarget::pod)
+            .map(target ->
+                target + " " + (links.at(pod, target) == null ? "OK" : links.textAt(pod, target)))
+            .collect(Collectors.joining("\n")),
         "");
   }
 

@@ -6,12 +6,17 @@ import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Serves the metrics and the agent's pages over HTTP. It serves one connection at a time and stores
- * only the start of a request, so clients cannot make it use Kafka's heap.
+ * Serves the metrics and the agent's pages over HTTP. It limits its connections and stores only the
+ * start of a request, so clients cannot make it use Kafka's heap. At the limit it closes the oldest
+ * connection, so stalled clients do not block the others.
  */
 public final class MetricsEndpoint {
   private static final int TIMEOUT_MILLIS = 2_000;
@@ -21,6 +26,17 @@ public final class MetricsEndpoint {
 
   private static final int MAX_STORED_BYTES = 64;
 
+  private static final int MAX_CONNECTIONS = 16;
+
+  private final Deque<Socket> connections = new ArrayDeque<>();
+  private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+      MAX_CONNECTIONS,
+      MAX_CONNECTIONS,
+      0,
+      TimeUnit.SECONDS,
+      new ArrayBlockingQueue<>(MAX_CONNECTIONS),
+      MetricsEndpoint::newThread,
+      new ThreadPoolExecutor.DiscardOldestPolicy());
   private final ServerSocket server;
   private final UnaryOperator<String> pages;
 
@@ -29,9 +45,25 @@ public final class MetricsEndpoint {
     this.pages = pages;
   }
 
-  /** Waits for a connection, and answers its first request. */
+  private static Thread newThread(Runnable task) {
+    Thread thread = new Thread(task, "usage-request");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Waits for a connection, and answers its first request in the background. Not thread-safe. */
   public void serveNextRequest() throws IOException {
-    try (Socket socket = server.accept()) {
+    Socket socket = server.accept();
+    connections.removeIf(Socket::isClosed);
+    connections.add(socket);
+    if (connections.size() > MAX_CONNECTIONS) {
+      connections.remove().close();
+    }
+    threads.execute(() -> answer(socket));
+  }
+
+  private void answer(Socket socket) {
+    try (socket) {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       String body = pages.apply(readPageName(new BufferedInputStream(socket.getInputStream())));
       String response = "HTTP/1.1 200 OK\r\n"
@@ -39,6 +71,8 @@ public final class MetricsEndpoint {
           + "Connection: close\r\n"
           + "Content-Length: " + body.length() + "\r\n\r\n" + body;
       socket.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException | RuntimeException e) {
+      // The client sees a closed connection. A message for each request could fill Kafka's log.
     }
   }
 

@@ -2,7 +2,6 @@ package io.github.kafkak3s.node.usage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.node.common.NodeProperties;
@@ -55,7 +54,7 @@ class UsageReporterTest {
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       MetricsEndpoint endpoint = new MetricsEndpoint(server, usage::page);
       new Socket(server.getInetAddress(), server.getLocalPort()).close();
-      assertThrows(IOException.class, endpoint::serveNextRequest);
+      endpoint.serveNextRequest();
 
       URI uri = URI.create("http://localhost:" + server.getLocalPort() + "/metrics");
       var response = HttpClient.newHttpClient()

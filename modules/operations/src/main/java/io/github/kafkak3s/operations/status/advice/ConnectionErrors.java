@@ -100,7 +100,7 @@ public final class ConnectionErrors {
               .withHelp(
                   "check that the other Kafka pods are running, and that NetworkPolicies allow"
                       + " traffic between the pods",
-                  "check that firewalls allow UDP port 8472 between the K3s nodes")
+                  "to test the path between the nodes, see docs/pod-network.md")
               .withRule("KK5014")),
       KnownError.transientAtStartup(
           "timed out before sending the request",

@@ -13,6 +13,7 @@ import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -113,6 +114,36 @@ public record PodDeletion(StatusContext context) {
     return "only if " + pod.nodeName()
         + " is powered off, force-delete the pod to release the volume: "
         + context.kubectlCommand("delete pod " + pod.name() + " --force");
+  }
+
+  /**
+   * Returns the commands that stop the brokers of a Kubernetes node with a broken pod network and
+   * bring them back, or the reason to keep them running. Empty if no broker serves clients there.
+   */
+  public String takeOutAdvice(String node) {
+    List<PodState> pods =
+        context.kafkaPods(pod -> pod.nodeName().equals(node) && isBroker(pod) && pod.isServing());
+    if (pods.isEmpty()) {
+      return "";
+    }
+    String names = NameLists.joinNames(PodState.names(pods));
+    Optional<String> obstacle = new Failover(context, node).findObstacle();
+    if (obstacle.isPresent()) {
+      return "do not stop " + names + ", because " + obstacle.get();
+    }
+    List<String> commands = new ArrayList<>(List.of("kubectl cordon " + node));
+    if (context.dns().pods().stream().anyMatch(pod -> pod.node().equals(node))) {
+      commands.add(
+          "kubectl -n kube-system delete pods -l k8s-app=kube-dns --wait=false --field-selector spec.nodeName="
+              + node);
+    }
+    // A broker that cannot reach the controller would serve stale metadata for its whole grace
+    // period.
+    commands.add(deletePodsCommand(pods) + " --grace-period=20");
+    return Help.lines(
+        "until the network is repaired, let the other brokers take over from " + names + ": "
+            + String.join(" && ", commands),
+        "after the repair, run kubectl uncordon " + node);
   }
 
   /** Returns instructions for a rolling restart. */

@@ -65,12 +65,19 @@ public final class ClusterCollector {
     LiveObjects others =
         KubectlOutput.parseObjects("the list of nodes", cluster.join().text());
     Instant time = queries.queryTime().orElseGet(() -> newestTimestamp(live, others));
+    KubernetesNodes nodes = new KubernetesNodes(others);
+    Map<String, CompletableFuture<NodeUsage>> usage =
+        startUsageQueries(committed, queries, failures, live, time);
+    List<PodState> reachable = committed.selectKafkaPods(live.pods()).stream()
+        .filter(pod -> !nodes.isDown(pod.nodeName()))
+        .toList();
+    LinkCollector links = new LinkCollector(committed, queries, failures, reachable, usage, time);
     return new StatusContext(
         live,
         KubectlOutput.parseObjects(
                 "the list of certificates", certificates.join().text())
             .ofKind("Certificate"),
-        new KubernetesNodes(others),
+        nodes,
         KubectlOutput.parseCoreDnsPods(dns.join()),
         committed,
         new DetailQueries(
@@ -82,7 +89,8 @@ public final class ClusterCollector {
                 .thenApply(answer -> failures.trackPodFile(Unchecked.CERTIFICATES, answer))
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),
             Background.run(() -> queryProvisionerReport(committed, queries, live)),
-            startUsageQueries(committed, queries, failures, live, time)),
+            usage,
+            Background.run(links::findBrokenLinks)),
         time,
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())

@@ -10,6 +10,7 @@ import io.github.kafkak3s.operations.status.model.ContainerState;
 import io.github.kafkak3s.operations.status.model.CpuStats;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.Listing;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
@@ -31,7 +32,8 @@ record DetailQueries(
     CompletableFuture<KafkaState> kafka,
     CompletableFuture<MountedCertificates> certificates,
     CompletableFuture<Optional<ProvisionerReport>> provisionerReport,
-    Map<String, CompletableFuture<NodeUsage>> usageByPod)
+    Map<String, CompletableFuture<NodeUsage>> usageByPod,
+    CompletableFuture<List<Link>> brokenLinks)
     implements ClusterDetails {
   @Override
   public MountedCertificates certificateFiles() {

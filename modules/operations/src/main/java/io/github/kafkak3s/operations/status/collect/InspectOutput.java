@@ -104,7 +104,7 @@ final class InspectOutput {
         partitions.add(new Partition(
             name,
             name + "-" + partition.textAt("id"),
-            number(partition, "leader") >= 0,
+            number(partition, "leader"),
             ids(partition, "replicas"),
             ids(partition, "isr"),
             ids(partition, "elr"),

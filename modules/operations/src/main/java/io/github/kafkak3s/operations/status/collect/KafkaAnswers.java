@@ -38,17 +38,14 @@ record KafkaAnswers(
 
   /** Combines the answers with the outcome of the kubectl command that fetched them. */
   KafkaState toState(QueryResult result, Map<String, String> unreachable) {
-    // A timeout after the topics were listed means that the broker is waiting for the active
-    // controller.
-    boolean awaitsController = !quorum.isKnown() && failures.hasTimeout() && topics.isKnown();
-    Quorum inferred = awaitsController ? Quorum.LEADERLESS : quorum;
-    KafkaQuery query = inferred.isKnown()
+
+    KafkaQuery query = quorum.isKnown()
         ? new KafkaQuery(dnsState(), "", false, "", unreachable)
         : failedQuery(result, unreachable);
-    return inferred.leader().isPresent()
-        ? new KafkaState(inferred, topics, brokers, users, featureLevels, query)
+    return quorum.leader().isPresent()
+        ? new KafkaState(quorum, topics, brokers, users, featureLevels, query)
         : new KafkaState(
-            inferred, Topics.UNKNOWN, Brokers.UNKNOWN, Optional.empty(), Map.of(), query);
+            quorum, Topics.UNKNOWN, Brokers.UNKNOWN, Optional.empty(), Map.of(), query);
   }
 
   private KafkaQuery failedQuery(QueryResult result, Map<String, String> unreachable) {

@@ -145,7 +145,7 @@ final class KafkaToolOutput {
     return new Partition(
         line.group(1),
         line.group(1) + "-" + line.group(2),
-        Digits.parseOrMinusOne(line.group(3), 9) >= 0,
+        Digits.parseOrMinusOne(line.group(3), 9),
         brokers.getOrDefault("Replicas", List.of()),
         brokers.getOrDefault("Isr", List.of()),
         brokers.getOrDefault("Elr", List.of()),

@@ -14,6 +14,8 @@ enum Check {
   KUBERNETES_NODES(ExplainedBy.NOTHING),
   DNS(ExplainedBy.NOTHING),
   POLICIES_BETWEEN_PODS(ExplainedBy.NOTHING),
+  /** Skipped if a NetworkPolicy explains the failed probes. */
+  POD_NETWORK(ExplainedBy.NOTHING),
   STOPPED_BY_CLOCK(ExplainedBy.NOTHING),
   REPORTED_DAMAGE(ExplainedBy.NOTHING),
   LOGGED_DAMAGE(ExplainedBy.NOTHING),
@@ -32,7 +34,7 @@ enum Check {
   UPDATES_IN_PROGRESS(ExplainedBy.ANY_AS_SEVERE),
   /** Skips the differences that an earlier problem mentions. */
   DRIFT(ExplainedBy.REPORTED_DRIFT),
-  UNREACHABLE_PEERS(ExplainedBy.ANY_AS_SEVERE),
+
   REPEATED_WARNINGS(ExplainedBy.ANY_AS_SEVERE),
   QUORUM_AND_PARTITIONS(ExplainedBy.NOTHING),
   OUT_OF_SYNC_BROKERS(ExplainedBy.ANY_AS_SEVERE),

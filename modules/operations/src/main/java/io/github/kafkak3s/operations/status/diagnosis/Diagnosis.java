@@ -16,6 +16,7 @@ import io.github.kafkak3s.operations.status.diagnosis.kafka.OfflinePartitions;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
+import io.github.kafkak3s.operations.status.diagnosis.network.PodNetworkProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.ClockProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.NodeProblems;
@@ -126,9 +127,12 @@ public final class Diagnosis {
   private void checkNetwork() {
     NetworkProblems network = new NetworkProblems(context);
     results.put(Check.DNS, new DnsProblems(context).diagnoseDns());
-    results.put(Check.POLICIES_BETWEEN_PODS, network.diagnoseBlockingPolicy());
+    Optional<Problem> policy = network.diagnoseBlockingPolicy();
+    results.put(Check.POLICIES_BETWEEN_PODS, policy);
+    if (policy.isEmpty()) {
+      results.put(Check.POD_NETWORK, new PodNetworkProblems(context).diagnose());
+    }
     results.put(Check.SERVICES, network.diagnoseServices());
-    results.put(Check.UNREACHABLE_PEERS, network.diagnoseUnreachablePeers());
   }
 
   private void checkCertificates() {

@@ -7,7 +7,10 @@ import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.Link;
+import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.text.NameLists;
@@ -30,6 +33,10 @@ public record WriteAvailability(boolean isOutage, String text) {
   private static final String ONLY_CONNECTED_CLIENTS_PREFIX =
       "only clients that are already connected can write, because ";
 
+  /** A broker that is cut off serves stale metadata, and transactions need all links. */
+  private static final WriteAvailability SOME_LINKS_BROKEN = new WriteAvailability(
+      false, "some writes may fail, because not all Kafka pods reach each other");
+
   public static WriteAvailability of(StatusContext context) {
     KafkaState kafka = context.kafka();
     List<KafkaNode> brokers = context.committed().brokers();
@@ -49,7 +56,9 @@ public record WriteAvailability(boolean isOutage, String text) {
       return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
     }
     if (kafka.leader().isEmpty()) {
-      return inferFromPodStates(context, down);
+      return context.brokenLinks().isEmpty()
+          ? inferFromPodStates(context, down)
+          : inferFromBrokenLinks(context);
     }
     Set<Integer> hung = new StalledDisks(context)
         .podsWithHungDisk().stream()
@@ -58,14 +67,42 @@ public record WriteAvailability(boolean isOutage, String text) {
     int all = kafka.partitions().size();
     // A write with acks=all waits for every replica in the ISR.
     int blocked = kafka
-        .partitions(each ->
-            !each.hasLeader() || each.isReadOnly() || !Collections.disjoint(each.inSync(), hung))
+        .partitions(each -> !each.hasLeader()
+            || each.isReadOnly()
+            || losesLargePackets(context, each)
+            || !Collections.disjoint(each.inSync(), hung))
         .size();
     if (blocked > 0) {
       return outage(
           CANNOT_WRITE + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
     }
+    if (!context.brokenLinks().isEmpty()) {
+      return SOME_LINKS_BROKEN;
+    }
     return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE));
+  }
+
+  /** Such a follower stays in the ISR, because its small fetch requests still arrive. */
+  private static boolean losesLargePackets(StatusContext context, Partition partition) {
+    CommittedManifests committed = context.committed();
+    return context.brokenLinks().stream()
+        .filter(link -> link.state() == Link.State.LARGE_PACKETS_LOST)
+        .anyMatch(link -> partition.inSync().stream()
+            .anyMatch(follower -> link.connects(
+                committed.podNameOf(partition.leader()), committed.podNameOf(follower))));
+  }
+
+  /** Used when Kafka has not reported an active controller. */
+  private static WriteAvailability inferFromBrokenLinks(StatusContext context) {
+    List<String> brokers =
+        context.podNames(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    long broken = context.brokenLinks().stream()
+        .filter(link -> brokers.contains(link.source().name())
+            && brokers.contains(link.target().name()))
+        .count();
+    return broken > 0 && broken == brokers.size() * (brokers.size() - 1L)
+        ? outage(CANNOT_WRITE + ", because the brokers cannot reach each other")
+        : SOME_LINKS_BROKEN;
   }
 
   /** Returns the summary if Kafka rejects some clients, although its partitions accept writes. */
@@ -102,7 +139,7 @@ public record WriteAvailability(boolean isOutage, String text) {
       return new WriteAvailability(false, UNKNOWN + " (a disk does not respond)");
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
-    if (kafka.isLeaderless() || !hasMajority) {
+    if (context.isLeaderless() || !hasMajority) {
       // Without an active controller the ISR cannot shrink, so writes succeed only while every
       // broker is running.
       String why =

@@ -89,6 +89,19 @@ public record AgentFindings(Map<String, Long> values) {
     return offsets;
   }
 
+  /** Returns the state of the link to each pod, if it has lasted for some rounds of probes. */
+  public Map<String, Link.State> links(int minRounds) {
+    Map<String, Link.State> links = new TreeMap<>();
+    for (Link.State state : Link.State.values()) {
+      withPrefix("network." + state + ".").forEach((host, rounds) -> {
+        if (rounds >= minRounds) {
+          links.put(podOf(host), state);
+        }
+      });
+    }
+    return links;
+  }
+
   public boolean isHeldForClock() {
     return values.containsKey("clock.held");
   }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.model;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 public interface ClusterDetails {
   /** Returns the state of Kafka, which arrives later than the objects. */
   CompletableFuture<KafkaState> kafka();
+
+  /** Returns the links between running Kafka pods that have failed a probe. */
+  CompletableFuture<List<Link>> brokenLinks();
 
   MountedCertificates certificateFiles();
 

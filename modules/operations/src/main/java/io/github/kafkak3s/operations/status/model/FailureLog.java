@@ -138,10 +138,6 @@ public final class FailureLog {
         .or(() -> indexOfFirstLine(isPlainError).map(this::errorMessageAt));
   }
 
-  public boolean hasFatalError() {
-    return lines.stream().anyMatch(line -> FATAL_MESSAGES.stream().anyMatch(line::contains));
-  }
-
   /** Returns the actual cause printed next to a generic JVM startup error. */
   private String jvmStartupCause(int generic) {
     String hint = GENERIC_JVM_ERROR.matcher(lines.get(generic)).replaceAll("").strip();

@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * The state of a partition. All lists hold broker ids.
  *
+ * @param leader the leader, or -1
  * @param replicas the brokers with a replica; during a reassignment, both the old and the new ones
  * @param eligible the eligible leader replicas (ELR), which may become leader although they left
  *     the ISR
@@ -16,7 +17,7 @@ import java.util.List;
 public record Partition(
     String topic,
     String name,
-    boolean hasLeader,
+    int leader,
     List<Integer> replicas,
     List<Integer> inSync,
     List<Integer> eligible,
@@ -42,8 +43,12 @@ public record Partition(
     return !inSync.isEmpty() ? inSync : !eligible.isEmpty() ? eligible : outOfSyncReplicas();
   }
 
+  public boolean hasLeader() {
+    return leader >= 0;
+  }
+
   public boolean isReadOnly() {
-    return hasLeader && inSync.size() < Math.min(minIsr, replicas.size());
+    return hasLeader() && inSync.size() < Math.min(minIsr, replicas.size());
   }
 
   public boolean isMoving() {

@@ -10,7 +10,6 @@ import java.util.OptionalInt;
  */
 public record Quorum(boolean isKnown, OptionalInt leader, int voters) {
   public static final Quorum UNKNOWN = new Quorum(false, OptionalInt.empty(), 0);
-  public static final Quorum LEADERLESS = new Quorum(true, OptionalInt.empty(), 0);
 
   /** Creates a quorum from Kafka's leader id, which is negative if there is no leader. */
   public static Quorum of(int leaderId, int voters) {

@@ -85,6 +85,10 @@ public record StatusContext(
             committed.nodeId(pod).flatMap(kafka().logDirs()::fullestDisk).map(LogDirs.Disk::space));
   }
 
+  public List<Link> brokenLinks() {
+    return details.brokenLinks().join();
+  }
+
   public AgentFindings findings(PodState pod) {
     return details.reportedUsage(pod.name()).findings();
   }
@@ -113,6 +117,23 @@ public record StatusContext(
         || !kafka().isLeaderless()
             && controllers().mayHaveLeader()
             && kafkaPods().stream().anyMatch(pod -> log(pod).isLeader());
+  }
+
+  /**
+   * Returns whether the quorum is known to have no leader. A query that times out does not show
+   * that, unless every running controller has also logged that it is not the leader.
+   */
+  public boolean isLeaderless() {
+    List<String> all = controllers().all();
+    List<PodState> running = kafkaPods(pod -> all.contains(pod.name())
+        && pod.runningContainer().isPresent()
+        && !nodes.isDown(pod.nodeName()));
+    return kafka().isLeaderless()
+        || (kafka().query().isSlow()
+            && !running.isEmpty()
+            && running.stream()
+                .map(this::log)
+                .allMatch(log -> log.hasLoggedRaftTransition() && !log.isLeader()));
   }
 
   public List<PodState> kafkaPods() {

@@ -12,6 +12,7 @@ public enum Unchecked {
   BROKERS("broker settings and disks"),
   LOGS("logs"),
   USAGE("heap and connections"),
+  NETWORK("the pod network"),
   CLIENTS("clients in other namespaces"),
   BACKUPS("backups"),
   TOPICS("topics"),

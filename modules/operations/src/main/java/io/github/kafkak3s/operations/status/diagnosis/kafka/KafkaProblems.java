@@ -62,7 +62,7 @@ public record KafkaProblems(
         .toList();
     for (PodState pod : context.kafkaPods()) {
       boolean isWaiting =
-          controllers.all().contains(pod.name()) && (!pod.isReady() || kafka.isLeaderless());
+          controllers.all().contains(pod.name()) && (!pod.isReady() || context.isLeaderless());
       List<Integer> voters = isWaiting ? context.log(pod).voters() : List.of();
       List<String> missing = voters.stream()
           .filter(id -> !committed.contains(id))
@@ -246,7 +246,7 @@ public record KafkaProblems(
    */
   public Optional<Problem> diagnoseRepeatedWarnings() {
     ProcessProblems problems = new ProcessProblems(context);
-    List<String> names = kafka.isLeaderless()
+    List<String> names = context.isLeaderless()
         ? controllers.all()
         : brokerNames(kafka.underReplicatedPartitions(), Partition::outOfSyncReplicas);
     return context.kafkaPods().stream()
@@ -274,7 +274,7 @@ public record KafkaProblems(
           : Optional.of(KafkaMessages.noMajority(ready, all));
     }
     String logs = String.join("; " + context.kubectlCommand("logs "), controllers.ready());
-    return kafka.isLeaderless()
+    return context.isLeaderless()
         ? Optional.of(KafkaMessages.noLeader(context, logs))
         : Optional.empty();
   }

@@ -19,10 +19,13 @@ public record DnsProblems(StatusContext context) {
       return Optional.empty();
     }
     Optional<Problem> coreDns = diagnoseCoreDns(context.dns(), context.nodes());
-    if (coreDns.isPresent() || lookup == KafkaQuery.DnsState.UNKNOWN) {
+    if (coreDns.isPresent()
+        || lookup == KafkaQuery.DnsState.UNKNOWN
+        || !context.brokenLinks().isEmpty()) {
       return coreDns;
     }
-    // Lookups fail although CoreDNS runs. The cluster may use another DNS server.
+    // Lookups fail although CoreDNS runs, and the pod network works. The cluster may use another
+    // DNS server.
     return Optional.of(ConnectionErrors.unresolvedHostName(new Advice(context)));
   }
 

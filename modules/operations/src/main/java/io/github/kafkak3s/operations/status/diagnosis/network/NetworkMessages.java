@@ -43,19 +43,6 @@ final class NetworkMessages {
         .withRule("KK5014");
   }
 
-  static Problem unreachablePeers(String pods, String nodesWithVerb) {
-    return Problem.error("Connections from other Kafka pods to " + pods
-            + " fail, although Kubernetes reports that Kafka is running")
-        .withEffect("cannot replicate records or elect a quorum leader over these connections")
-        .withSteps(
-            "check that " + nodesWithVerb
-                + " power and network. Kubernetes needs up to a minute to report a failed node",
-            "check that NetworkPolicies allow traffic to " + pods
-                + ". The connection errors in the Kafka logs show the port",
-            "check that firewalls allow UDP port 8472 between the K3s nodes")
-        .withRule("KK5014");
-  }
-
   static Problem noCoreDns() {
     return Problem.error(
             "CoreDNS has no pod. Host names do not resolve, so clients cannot connect to"

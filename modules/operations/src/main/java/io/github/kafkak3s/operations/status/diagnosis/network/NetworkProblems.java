@@ -18,22 +18,16 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.diagnosis.pods.MissingObjectProblems;
-import io.github.kafkak3s.operations.status.diagnosis.pods.ProcessProblems;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
-import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
-import io.github.kafkak3s.operations.status.problem.Trait;
-import io.github.kafkak3s.operations.status.text.NameLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,20 +36,22 @@ import java.util.stream.Stream;
 public record NetworkProblems(StatusContext context) {
   private static final String KIND = "NetworkPolicy";
 
-  /** Matches Kafka's log messages about a Kafka node that refuses connections or drops packets. */
-  private static final Pattern CONNECTION_FAILURE_MESSAGE =
-      Pattern.compile("(?:Connection to|Disconnecting from)"
-          + " node ([0-9]{1,9}) .*(could not be established|setup timeout|request timeout)");
-
   /**
-   * Reports a NetworkPolicy that blocks the traffic of unready pods. A new policy does not affect
-   * established connections, so only starting pods fail, including init containers that query other
-   * pods.
+   * Reports a NetworkPolicy that blocks the traffic of unready pods, or the probes of the pod
+   * network. A new policy does not affect established connections, so only starting pods fail,
+   * including init containers that query other pods.
    */
   public Optional<Problem> diagnoseBlockingPolicy() {
-    List<String> pods = context.podNames(pod -> !pod.isReady()
-        && pod.containers().stream().anyMatch(each -> each.runningSince().isPresent()));
-    if (pods.isEmpty() || context.live().ofKind(KIND).stream().allMatch(this::isCommitted)) {
+    List<String> blocked = context.brokenLinks().stream()
+        .filter(link -> link.state() != Link.State.LARGE_PACKETS_LOST)
+        .map(link -> link.source().name())
+        .toList();
+    List<String> pods = context.podNames(pod -> blocked.contains(pod.name())
+        || (!pod.isReady()
+            && pod.containers().stream().anyMatch(each -> each.runningSince().isPresent())));
+    if (pods.isEmpty()
+        || (blocked.isEmpty()
+            && context.live().ofKind(KIND).stream().allMatch(this::isCommitted))) {
       return Optional.empty();
     }
     NetworkPolicyEvaluator view = livePolicyView();
@@ -258,53 +254,6 @@ public record NetworkProblems(StatusContext context) {
         ? Optional.of(NetworkMessages.noExternalIp(live.name())
             .withSeverity(context.wasCreatedWithin(live, 2) ? Severity.WARNING : Severity.ERROR))
         : Optional.empty();
-  }
-
-  /**
-   * Reports running Kafka nodes that their peers failed to reach in the last minute. If there are
-   * several, reports only the nodes that the most peers failed to reach.
-   */
-  public Optional<Problem> diagnoseUnreachablePeers() {
-    KafkaState kafka = context.kafka();
-    if (kafka.leader().isPresent() && kafka.underReplicatedPartitions().isEmpty()) {
-      return Optional.empty();
-    }
-    // A pod on a Kubernetes node that has just failed still looks ready. NodeProblems reports it.
-    List<PodState> settled = new ProcessProblems(context)
-        .podsPastStartup().stream()
-            .filter(pod -> context.kubeletError(pod).isEmpty())
-            .toList();
-    // The pods that logged a connection failure, keyed by target pod.
-    Map<String, Set<String>> sources = new TreeMap<>();
-    for (PodState pod : settled) {
-      context
-          .log(pod)
-          .matchesSince(context.time().minusSeconds(60), CONNECTION_FAILURE_MESSAGE)
-          // Ignore request timeouts if Kafka did not answer the status query either, because the
-          // Kafka nodes may only be overloaded.
-          .filter(
-              line -> kafka.leader().isPresent() || !line.match().group(2).startsWith("request"))
-          .map(line ->
-              context.committed().podNameOf(Integer.parseInt(line.match().group(1))))
-          .filter(
-              target -> !target.equals(pod.name()) && PodState.names(settled).contains(target))
-          .forEach(
-              target -> sources.computeIfAbsent(target, key -> new TreeSet<>()).add(pod.name()));
-    }
-    int most = sources.values().stream().mapToInt(Set::size).max().orElse(0);
-    sources.values().removeIf(each -> each.size() < most);
-    String targets = NameLists.joinNames(List.copyOf(sources.keySet()));
-    List<String> nodes = context.kafkaPods(pod -> sources.containsKey(pod.name())).stream()
-        .map(PodState::nodeName)
-        .distinct()
-        .sorted(NameLists.NATURAL_ORDER)
-        .toList();
-    String subject =
-        NameLists.nounWithNames("node", nodes) + (nodes.size() == 1 ? " has" : " have");
-    return sources.values().stream()
-        .map(pods -> NetworkMessages.unreachablePeers(targets, subject).withPods(List.copyOf(pods)))
-        .reduce(Problem::merge)
-        .map(problem -> problem.withTraits(Trait.FOLLOWS_CPU_SHORTAGE));
   }
 
   private Problem createBlockedTrafficProblem(PolicyDenial block, String description) {

@@ -130,8 +130,7 @@ public record PodProblems(StatusContext context) {
     // On a busy machine, one start can take much longer than the last to reach the same error.
     boolean mayFailAgain = container.isFailing()
         && !container.hasStarted()
-        && (!context.isOlderThan(container.runningSince(), 2)
-            || context.log(pod).hasFatalError());
+        && !context.isOlderThan(container.runningSince(), 2);
     return container.hasOutlivedFailure(context.time()) && !mayFailAgain;
   }
 

@@ -1,0 +1,2 @@
+/** Measures the pod network between the Kafka nodes. */
+package io.github.kafkak3s.node.network;
