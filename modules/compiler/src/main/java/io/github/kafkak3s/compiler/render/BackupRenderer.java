@@ -246,6 +246,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .toList();
     String rules = MonitoringRenderer.fillPlaceholders(
             MonitoringRenderer.readTemplate("backup-alerts.yaml"), cluster)
+        .replace("@unlessFuture@", cluster.has(Feature.CLOCK_SAFE_BACKUPS) ? " < time() + 900" : "")
         .replace("@verify@", cluster.name() + "-verify")
         .replace("@namespace@", cluster.namespace())
         .replace("@backups@", String.join("|", cronJobs))

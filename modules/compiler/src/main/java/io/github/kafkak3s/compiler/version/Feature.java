@@ -148,6 +148,17 @@ public enum Feature {
       .fixes("A damaged segment goes unnoticed, and can spread to new replicas.")),
   PEER_CHECKS(pods(Level.PARTIAL_FAILURES)
       .effect("Kafka nodes measure the pod network and each other's clocks.")),
+  CLOCK_AHEAD_GUARD(pods(Level.PARTIAL_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect(
+          "A broker whose clock is far ahead of the other Kafka nodes does not run (docs/clocks.md).")
+      .fixes("One broker whose clock is far ahead can delete records on all replicas.")),
+  CLOCK_STEP_RESTART(pods(Level.PARTIAL_FAILURES)
+      .protects(Concern.AVAILABILITY)
+      .effect(
+          "Kafka restarts after its clock has stepped back, unless spec.automaticRecovery is false.")
+      .fixes("After a controller's clock steps back, the quorum may not fail over.")),
+  OPTIONAL_RECOVERY(pods(Level.PARTIAL_FAILURES)),
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),
@@ -202,6 +213,10 @@ public enum Feature {
   SYNCED_RESTORE(backup(ProgramVersion.SYNCED_WRITES)
       .effect("syncs a restore to disk before it reports success")
       .fixes("A power cut right after a restore can lose restored records.")),
+  CLOCK_SAFE_BACKUPS(backup(ProgramVersion.PEER_CHECKS)
+      .protects(Concern.RECORDS)
+      .effect("keeps its restore points if a clock is ahead")
+      .fixes("One backup that is dated in the future can expire its broker's other backups.")),
 
   STUCK_JOB_DELETION(
       restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),

@@ -267,7 +267,9 @@ public final class Backup {
     if (!damage.isEmpty()) {
       kind = FailureKind.DAMAGE;
       errors.add(String.join("\n", damage) + "\nThe damage is on the disk of " + broker
-          + ". Everything else was saved. If the partition has other replicas, replace this disk.");
+          + ". Everything else was saved. To copy an intact replica, run sh /tmp/replicas repair"
+          + " <topic>-<partition> in the container kafka of that pod. If the pod lacks this command,"
+          + " follow docs/damaged-disks.md#older-bundles.");
     }
     if (!capture.tieredTopics().isEmpty()) {
       errors.add("Topics with tiered storage cannot be backed up: "

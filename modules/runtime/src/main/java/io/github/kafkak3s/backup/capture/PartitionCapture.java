@@ -4,6 +4,7 @@ import io.github.kafkak3s.backup.cluster.Retention;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.job.Settings;
+import io.github.kafkak3s.backup.repository.EarlyDeletions;
 import io.github.kafkak3s.backup.repository.Manifest;
 import io.github.kafkak3s.backup.repository.Origins;
 import io.github.kafkak3s.backup.segments.BatchReader;
@@ -84,6 +85,7 @@ public final class PartitionCapture {
             .topic(partition.topic())
             .orElseThrow()
             .setOrigin(partition.partition(), origin));
+    EarlyDeletions.findYoungRecords(admin, partitions, manifest, time);
     manifest.markWholeCluster();
     return manifest;
   }
@@ -142,9 +144,19 @@ public final class PartitionCapture {
       String policy = configs.get(resource).get("cleanup.policy").value();
       if (config.getOrDefault("cleanup.policy", policy).contains("compact")) {
         saved.markCompacted();
+      } else {
+        recordRetention(saved, configs.get(resource));
       }
     }
     return topics;
+  }
+
+  private static void recordRetention(Manifest.Topic topic, Config config) {
+    long millis = Long.parseLong(config.get("retention.ms").value());
+    // Kafka Streams purges topics that have no time limit, which older clients set as a huge value.
+    if (millis > 0 && millis < Long.MAX_VALUE) {
+      topic.setRetention(millis, Long.parseLong(config.get("retention.bytes").value()));
+    }
   }
 
   public static Map<String, String> topicLevelOverrides(Config config) {

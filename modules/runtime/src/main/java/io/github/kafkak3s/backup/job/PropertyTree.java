@@ -78,6 +78,10 @@ public final class PropertyTree {
     entries.remove(prefix + key);
   }
 
+  public void clear() {
+    toMap().keySet().forEach(this::remove);
+  }
+
   /** Returns a copy of the entries, with keys relative to this view. */
   public Map<String, String> toMap() {
     Map<String, String> map = new TreeMap<>();

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Selects the snapshots that pruning deletes. The last backups of lost records never expire, until
- * the records are restored or {@code startOver} abandons them.
+ * the records are restored or {@code startOver} abandons them. A snapshot from the future neither
+ * expires nor ages the others.
  */
 final class Expiry {
   private final Settings settings;
@@ -24,7 +25,15 @@ final class Expiry {
   /** Evaluates all snapshots in the repository, which must be sorted newest first. */
   Expiry(List<Snapshot> all, Settings settings) {
     this.settings = settings;
-    this.snapshots = Snapshot.withTag(all, settings.clusterTag());
+    this.snapshots = new ArrayList<>(Snapshot.withTag(all, settings.clusterTag()));
+    pinLostRecords();
+    // This clock may be the wrong one, so the pins of both views apply.
+    if (snapshots.removeIf(Snapshot::isFromFuture)) {
+      pinLostRecords();
+    }
+  }
+
+  private void pinLostRecords() {
     // The first release recorded no history, so its snapshots count as the cluster's own.
     Set<String> continued = new HashSet<>(Set.of(""));
     snapshots.stream().limit(1).forEach(newest -> continued.add(newest.history()));

@@ -42,7 +42,17 @@ public final class Maintenance {
               + " backups lack: " + expiry.pinnedPoints()
               + ". Restore the records, or set backup.startOver to the last of these times to abandon them.");
     }
+    warnAboutFutureSnapshots(Snapshot.withTag(snapshots, settings.clusterTag()));
     return "The expired backups are deleted.";
+  }
+
+  private void warnAboutFutureSnapshots(List<Snapshot> snapshots) {
+    snapshots.stream()
+        .filter(Snapshot::isFromFuture)
+        .findFirst()
+        .ifPresent(newest -> report.addWarning("The backup of " + newest
+            + " is dated in the future, so a node's clock is or was wrong."
+            + " Follow docs/clocks.md, \"Backups\"."));
   }
 
   /**
@@ -72,7 +82,7 @@ public final class Maintenance {
 
   private Optional<Snapshot> lastVerification(List<Snapshot> snapshots) {
     return Snapshot.markers(snapshots, settings.clusterTag()).stream()
-        .filter(marker -> marker.label(PART_LABEL).isPresent())
+        .filter(marker -> marker.label(PART_LABEL).isPresent() && !marker.isFromFuture())
         .findFirst();
   }
 }

@@ -163,6 +163,28 @@ public final class Manifest {
       tree.put("suspended", true);
     }
 
+    /** Records the effective retention of a topic that is not compacted and has a time limit. */
+    public void setRetention(long millis, long bytes) {
+      tree.put("retentionMs", millis);
+      tree.put("retentionBytes", bytes < 0 ? Long.MAX_VALUE : bytes);
+    }
+
+    Optional<Long> retentionMillis() {
+      return tree.has("retentionMs") ? Optional.of(tree.getLong("retentionMs")) : Optional.empty();
+    }
+
+    /** Requires that the topic has {@link #retentionMillis}. */
+    long retentionBytes() {
+      return tree.getLong("retentionBytes");
+    }
+
+    /**
+     * Returns the {@code offset} and {@code timestamp} that {@link EarlyDeletions} watches, if any.
+     */
+    PropertyTree youngRecord(int number) {
+      return tree.child(number).child("young");
+    }
+
     public void markCompacted() {
       tree.put("compacted", true);
     }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.backup.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -31,6 +32,9 @@ public final class Snapshot {
 
   /** The tag of all markers. Its name is a stored format. */
   static final String MARKER_TAG = "kafka-k3s-verified";
+
+  /** The difference between the nodes' clocks at which a broker still runs. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(15);
 
   private final String id;
   private final Instant time;
@@ -160,6 +164,11 @@ public final class Snapshot {
 
   public static Instant restorePointOf(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+  }
+
+  /** Returns whether the clock that dated this snapshot was ahead, or this clock is behind. */
+  boolean isFromFuture() {
+    return time.isAfter(Instant.now().plus(CLOCK_TOLERANCE));
   }
 
   String broker() {

@@ -105,6 +105,7 @@ public final class TopicContinuity {
         replaceTopic(known, restorePoint, isRestored.test(topic.id()));
       }
       comparePartitions(known, topic, restorePoint);
+      findEarlyDeletions(known, topic, restorePoint);
       if (isWithin(known.getString("lastIntact"), retention, restorePoint)) {
         Instant lastIntact = Instant.parse(known.getString("lastIntact"));
         topic.setLastIntactRestorePoint(lastIntact);
@@ -122,14 +123,14 @@ public final class TopicContinuity {
   }
 
   private static void replaceTopic(PropertyTree known, Instant now, boolean isRestored) {
-    PropertyTree ends = known.child("end");
     if (isRestored) {
       known.remove("lastIntact");
     } else if (known.has("ends") && known.getLong("ends") > 0) {
       known.put("lastIntact", known.getString("seen"));
       known.put("noticed", now);
     }
-    ends.childNames().forEach(ends::remove);
+    known.child("end").clear();
+    known.child("young").clear();
     known.remove("ends");
   }
 
@@ -151,15 +152,35 @@ public final class TopicContinuity {
           && (position.get().endOffset < ends.getLong(key)
               || Origins.wasRefilled(
                   known.child("origin").getLong(key), topic.origin(number), topic))) {
-        known.put("lastIntact", lastOnline.getString(key));
-        known.put("noticed", now);
-        known.child("lost").child(lastOnline.getString(key)).put(key, ends.getLong(key));
+        recordLoss(known, lastOnline.getString(key), now).put(key, ends.getLong(key));
       }
       known.child("origin").put(key, topic.origin(number));
       ends.put(key, position.get().endOffset);
       lastOnline.put(key, now);
     }
     known.put("ends", ends.childNames().stream().mapToLong(ends::getLong).sum());
+  }
+
+  /**
+   * Counts only the first of a series of early deletions as a loss. Otherwise, no backup would
+   * expire while an application keeps deleting the records that it has processed.
+   */
+  private void findEarlyDeletions(PropertyTree known, Manifest.Topic topic, Instant now) {
+    boolean continuesSeries = isWithin(known.getString("deletedEarly"), RecentBackups.MAX_AGE, now);
+    EarlyDeletions deletions = new EarlyDeletions(known.child("young"), topic, now, retention);
+    gaps.addAll(deletions.compare((lastIntact, partition, endOffset) -> {
+      known.put("deletedEarly", now);
+      if (!continuesSeries) {
+        recordLoss(known, lastIntact, now).put(partition, endOffset);
+      }
+    }));
+  }
+
+  /** Returns the end offsets, by partition, that a restore must reach to undo the loss. */
+  private static PropertyTree recordLoss(PropertyTree known, String lastIntact, Instant now) {
+    known.put("lastIntact", lastIntact);
+    known.put("noticed", now);
+    return known.child("lost").child(lastIntact);
   }
 
   /** Returns the last restore points of the partitions that are offline or have lost records. */

@@ -62,6 +62,28 @@ class ExpiryTest {
         6 removed k/k,history=h""", ""));
   }
 
+  @Test
+  void snapshotFromTheFutureExpiresNoOthers() throws IOException {
+    assertEquals(List.of("17"), expired("""
+        90001 a k/k,history=h
+        90000 a k/k,history=h
+        20 a k/k,history=h
+        19 removed k/k,history=h
+        18 a k/k,history=h
+        17 a k/k,history=h""", ""));
+  }
+
+  @Test
+  void snapshotFromTheFutureHidesNoGap() throws IOException {
+    String snapshots = """
+        90000 a k/k,history=h%s
+        20 a k/k,history=h%s
+        6 a k/k,history=h""";
+    String gap = ",gap=" + Snapshots.day(6);
+    assertEquals(List.of(), expired(snapshots.formatted("", gap), ""));
+    assertEquals(List.of(), expired(snapshots.formatted(gap, ""), ""));
+  }
+
   private static List<String> expired(String snapshots, String setting) throws IOException {
     PropertyTree tree =
         PropertyTree.parse("cluster=k/k\nkeepHours=48\nbroker/a=true\nbroker/b=true\n" + setting);
