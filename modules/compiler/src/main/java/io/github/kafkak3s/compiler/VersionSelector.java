@@ -9,12 +9,14 @@ import io.github.kafkak3s.compiler.render.ObjectOrigin;
 import io.github.kafkak3s.compiler.render.RenderedObject;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.util.Set;
@@ -63,6 +65,7 @@ final class VersionSelector {
     }
     if (previous.versions().isPresent()) {
       upgrade(versions.level());
+      rejectIgnoredRecoveryField();
     } else if (preparesCommit) {
       rendering.notes().addAll(DefaultRetention.derivedRetentionNotes(cluster()));
     }
@@ -77,6 +80,19 @@ final class VersionSelector {
     return file.spec().value(KafkaSpec.BOOTSTRAP)
         ? Upgrades.NEWEST
         : Upgrades.newestFormedWith(Level.INITIAL);
+  }
+
+  private void rejectIgnoredRecoveryField() {
+    Located<Boolean> field = file.spec().get(KafkaSpec.AUTOMATIC_RECOVERY);
+    if (!field.value() && !versions.has(Feature.OPTIONAL_RECOVERY)) {
+      rendering
+          .findings()
+          .add(
+              InputRules.UNSUPPORTED_VERSION,
+              field.location(),
+              "automaticRecovery: false needs newer pod defaults, which this change cannot apply",
+              "remove the field, and first upgrade the Kafka pods as mvn kafka-k3s:upgrade describes");
+    }
   }
 
   private void upgrade(Level previousLevel) {

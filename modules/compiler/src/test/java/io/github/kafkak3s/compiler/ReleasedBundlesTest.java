@@ -322,6 +322,28 @@ class ReleasedBundlesTest {
   }
 
   @Test
+  void disablingAutomaticRecoveryBringsNewestDefaults() throws IOException {
+    writeFirstRelease("mixed-roles");
+    editKafkaYaml(
+        project, text -> text.replaceFirst("(?m)^spec:\n", "$0  automaticRecovery: false\n"));
+    SortedMap<String, String> files = compileToFiles(project);
+    assertEquals(countStatefulSets(files), countWithNewestDefaults(files));
+    assertTrue(
+        files.get("kafka/kafka-statefulset.yaml").contains("-Dkafka-k3s.automaticRecovery=false"));
+  }
+
+  @Test
+  void rejectsDisablingAutomaticRecoveryIfNewestDefaultsAreOutOfReach() throws IOException {
+    writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Level.READINESS_AGENT), project);
+    editKafkaYaml(
+        project, text -> text.replaceFirst("(?m)^spec:\n", "$0  automaticRecovery: false\n"));
+    assertEquals(
+        List.of(
+            "automaticRecovery: false needs newer pod defaults, which this change cannot apply"),
+        compileAndGetMessages(project));
+  }
+
+  @Test
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
     writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Level.READINESS_AGENT), project);
     assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), compileAndGetMessages(project));

@@ -8,6 +8,7 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.proof.LostGuarantees;
+import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -38,6 +39,7 @@ class LostGuaranteesTest {
       topics: {a: {replicationFactor: 1}, b: {}} | topics: {a: {replicationFactor: 1}, b: {replicationFactor: 1}} | acknowledged records are lost when kafka-0 loses its disk (topic "b")
       topics: {a: {replicationFactor: 3}}; config: {default.replication.factor: 1} | topics: [a]; config: {default.replication.factor: 1} | reads stop when kafka-0 is down (topic "a")
       topics: [a] | topics: {a: {config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
+      '' | automaticRecovery: false | automatic recovery is off
       '' | config: {unclean.leader.election.enable: true} | an out-of-sync replica can become the leader
       '' | nodePools: {kafka: {replicas: 3, spread: none, storage: {size: 50Gi}}} | pods may share a Kubernetes node
       '' | nodePools: {kafka: {replicas: 3, firstNodeId: 0, storage: {size: 50Gi}}, more: {replicas: 1, roles: [broker], firstNodeId: 9, storage: {size: 50Gi}}} | writes stop while an update restarts
@@ -50,6 +52,9 @@ class LostGuaranteesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
+      automaticRecovery: false | ''
+      automaticRecovery: false | automaticRecovery: false
+      '' | automaticRecovery: true
       '' | topics: [a]; config: {compression.type: zstd}
       config: {log.flush.interval.messages: 9} | ''
       config: {log.flush.interval.messages: 9} | config: {log.flush.interval.messages: 99}; topics: [a]
@@ -59,6 +64,14 @@ class LostGuaranteesTest {
       """)
   void statesNothingIfNoGuaranteeIsWeaker(String before, String after) throws IOException {
     assertEquals(List.of(), lossesBetween(before, after));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void proofFollowsAutomaticRecovery(boolean isOn) throws IOException {
+    Proof proof = Proof.of(modelOf("automaticRecovery: " + isOn)).get(0);
+
+    assertEquals(!isOn, proof.describeFailures().toString().contains("automatic recovery is off"));
   }
 
   private List<String> lossesBetween(String before, String after) throws IOException {

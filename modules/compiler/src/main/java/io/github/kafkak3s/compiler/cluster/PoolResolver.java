@@ -17,6 +17,7 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
+import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.ArrayList;
@@ -303,6 +304,10 @@ record PoolResolver(
     }
     if (versions.has(Feature.PEER_CHECKS)) {
       options.add("-Dkafka-k3s.peerChecks=true");
+    }
+    // With older defaults, the option restarts every pod, which brings the defaults that read it.
+    if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)) {
+      options.add(AutomaticRecovery.DISABLING_OPTION);
     }
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());

@@ -74,6 +74,16 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "none",
       "An arbitrary string. Changing it triggers a rolling restart of all pods, like `kubectl"
           + " rollout restart` but through a Git commit.");
+  public static final Field<KafkaSpec, Boolean> AUTOMATIC_RECOVERY = SECTION_TYPE.optional(
+      "automaticRecovery",
+      ValueTypes.bool(),
+      true,
+      "true",
+      "Whether the agent in the Kafka pods may elect partition leaders after an outage, and restart"
+          + " Kafka if its disk hangs, its heap stays full or its clock steps back. If false, these"
+          + " failures need an administrator. The guards against erasing records stay on, as do the"
+          + " reports. Changing this field restarts the pods.");
+
   public static final Field<KafkaSpec, Boolean> RESTARTER = SECTION_TYPE.optional(
       "restarter",
       ValueTypes.bool(),

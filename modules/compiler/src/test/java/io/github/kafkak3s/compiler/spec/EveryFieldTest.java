@@ -71,6 +71,8 @@ class EveryFieldTest {
       "spec.reformat",
       "spec.clusterDomain",
       "spec.nodePools.<name>.storage.logDir",
+      // This field shares KAFKA_OPTS with jvmOptions, to which findings point.
+      "spec.automaticRecovery",
       // This field adds fixed labels to all pods.
       "spec.serviceMesh",
       // These fields control which objects, pods, volumes or ports exist.

@@ -55,6 +55,9 @@ public final class LostGuarantees {
         .powerCut()
         .ifPresent(was -> after.powerCut().ifPresent(now -> comparePowerCuts(was, now)));
     compareUncleanElections();
+    if (after.needsManualRecovery() && !before.needsManualRecovery()) {
+      sentences.add(Proof.MANUAL_RECOVERY_CAVEAT);
+    }
     Map<ReplicationChange, Set<String>> topicsByChange = new LinkedHashMap<>();
     for (TopicGroup now : after.topics()) {
       TopicGroup was = formerTopics.get(formerNameOf(now.name()));

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -32,6 +33,7 @@ import java.util.function.Function;
  * @param unknownRolePods the number of pods with unknown roles
  * @param isForAllTopics whether existing topics get the same replication factor as new topics
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
+ * @param needsManualRecovery whether the agent's elections and restarts are turned off
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param k3s the parts of K3s that can fail together with a node
  * @param powerCut the result of a power cut of all nodes, or empty if it is unknown
@@ -49,12 +51,17 @@ public record Proof(
     int unknownRolePods,
     boolean isForAllTopics,
     boolean waitsForReplicas,
+    boolean needsManualRecovery,
     String jwksUrl,
     K3sDependencies k3s,
     Optional<PowerCut> powerCut,
     Optional<String> blockers,
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
+  static final String MANUAL_RECOVERY_CAVEAT =
+      "automatic recovery is off, so writes can stop until an administrator acts: if a disk hangs, a heap"
+          + " stays full, a clock steps back, or a node or its disk does not survive a power cut";
+
   private static final String NEW_TOPICS_ONLY_CAVEAT =
       "this applies only to new topics, so check the replication factor of existing topics";
 
@@ -121,6 +128,7 @@ public record Proof(
         cluster.nodesWithUnknownRoles().size(),
         bundle.provisionerAddsMissingReplicas(cluster),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
+        AutomaticRecovery.isDisabledIn(cluster),
         findJwksUrl(cluster),
         K3sDependencies.of(cluster, bundle.context().nodes()),
         gap.isPresent() ? Optional.empty() : PowerCut.of(bundle, cluster, reader.createdTopics()),
@@ -180,6 +188,9 @@ public record Proof(
       sentences.add(NEW_TOPICS_ONLY_CAVEAT);
     }
     powerCut.ifPresent(each -> sentences.addAll(each.describe()));
+    if (needsManualRecovery) {
+      sentences.add(MANUAL_RECOVERY_CAVEAT);
+    }
     if (!jwksUrl.isEmpty()) {
       sentences.add("no broker starts while the OAuth token provider is unreachable: " + jwksUrl);
     }

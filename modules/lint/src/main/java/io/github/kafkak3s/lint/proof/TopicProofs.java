@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
@@ -60,6 +61,10 @@ public final class TopicProofs {
   /** Returns the smallest failures that break a guarantee, omitting unknown results. */
   Map<FailureType, MinimalFailure> smallestFailures(TopicGroup group, Capability guarantee) {
     return Prover.findSmallestFailures(model.withOnlyTopics(group), guarantee);
+  }
+
+  boolean needsManualRecovery() {
+    return AutomaticRecovery.isDisabledIn(cluster);
   }
 
   Optional<PowerCut> powerCut() {
