@@ -1,5 +1,7 @@
 package io.github.kafkak3s.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.github.kafkak3s.faults.history.Event.Disturbance;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
 import io.github.kafkak3s.faults.history.Event.Recovered;
@@ -56,7 +58,9 @@ final class FaultInjector {
   private String argumentsOf(Fault fault, int node, String arguments) {
     return switch (fault) {
       case CLOCK -> Long.toString(Step.parseDuration(arguments).toSeconds());
-      case DAMAGE -> locateDamage(site.brokerOn(node), arguments);
+      case DAMAGE ->
+        Wait.forResult(
+            "the file to damage exists", () -> locateDamage(site.brokerOn(node), arguments));
       default -> arguments;
     };
   }
@@ -64,16 +68,29 @@ final class FaultInjector {
   /** Returns the file and the position for damage in the oldest segment of a replica. */
   private String locateDamage(KafkaProcess broker, String arguments) {
     String[] partitionAndField = arguments.split(" ", 2);
-    Path segment = new ReplicaFiles(broker.replicaDirectory(prefix + partitionAndField[0]))
-        .segments()
-        .get(0);
+    Path directory = broker.replicaDirectory(partitionName(partitionAndField[0]));
+    if (partitionAndField[1].equals("snapshot")) {
+      List<Path> snapshots = Lab.list(directory, "*.checkpoint");
+      assertFalse(snapshots.isEmpty(), "There is no snapshot yet");
+      return broker.pathOnNode(snapshots.get(snapshots.size() - 1)) + " 1000";
+    }
+    Path segment = new ReplicaFiles(directory).segments().get(0);
     String file = broker.pathOnNode(segment);
     int batch = ReplicaFiles.positionOfSecondBatch(segment);
     return switch (partitionAndField[1]) {
-      // The length follows the base offset, and the first value is longer than 1,000 bytes.
+      // The length follows the base offset, and every batch has records at byte 100.
       case "length" -> file + " " + (batch + Long.BYTES);
-      case "value" -> file + " " + (batch + 1000);
+      case "value" -> file + " " + (batch + 100);
       default -> file.replace(".log", ".timeindex") + " zero";
+    };
+  }
+
+  private String partitionName(String name) {
+    return switch (name) {
+      case "metadata-0" -> "__cluster_metadata-0";
+      // The workload's group has the name of its topic.
+      case "offsets-0" -> "__consumer_offsets-" + Math.abs((prefix + "plain").hashCode() % 50);
+      default -> prefix + name;
     };
   }
 

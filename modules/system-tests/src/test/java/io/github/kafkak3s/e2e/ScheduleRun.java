@@ -108,7 +108,7 @@ final class ScheduleRun {
     Optional<Violation> known = schedule
         .expected()
         .flatMap(expected -> violations.stream().filter(expected::matches).findFirst());
-    if (known.isPresent()) {
+    if (known.isPresent() && failedStep.isEmpty()) {
       System.out.println("Expected violation: " + known.get().describe(result));
       return;
     }
@@ -117,7 +117,9 @@ final class ScheduleRun {
         .findFirst()
         .ifPresent(first -> problems.add("First violation: " + first.describe(result)));
     failedStep.ifPresent(error -> problems.add("A step failed: " + error));
-    schedule.expected().ifPresent(expected -> problems.add("The expected violation did not occur"));
+    if (schedule.expected().isPresent() && known.isEmpty()) {
+      problems.add("The expected violation did not occur");
+    }
     if (!problems.isEmpty()) {
       String reasons = String.join("\n", problems);
       System.out.println(reasons);

@@ -190,6 +190,8 @@ class ElectionFaultsTest {
       assertEquals(10, cluster.sumEndOffsets("audit"));
       assertContainsAll(cluster.node("kafka-2").log(), "broker 1 as the leader of queue-0");
       assertEquals(200, cluster.sumEndOffsets("queue"));
+      BareNode.ProcessResult verification = cluster.runReplicasScript("kafka-0", "verify");
+      assertEquals(0, verification.exitCode(), verification::toString);
       awaitPartition(
           cluster, "queue", each -> List.copyOf(each.replicas()).equals(List.of(0, 1, 2)));
     }
@@ -204,16 +206,20 @@ class ElectionFaultsTest {
           "produce kept 40 500000",
           "topic-config kept leader.replication.throttled.replicas *",
           "broker-config 1 leader.replication.throttled.rate 10000");
-      kill(cluster, "kafka-0", "kafka-1", "kafka-2", CONTROLLER);
+      kill(cluster, "kafka-2");
+      cluster.awaitInSync(0, 1);
+      kill(cluster, "kafka-0", "kafka-1", CONTROLLER);
       cluster.emptyDisks("kafka-0");
       cluster.emptyDisks("kafka-2");
 
-      cluster.skipGracePeriod().boot(CONTROLLER, "kafka-0", "kafka-1", "kafka-2");
+      cluster.skipGracePeriod().boot(CONTROLLER, "kafka-0", "kafka-1");
       cluster.node("kafka-0").awaitLog("its offline partitions have a leader");
+      cluster.node("kafka-1").awaitLog(STARTED);
       cluster.requestElections("kafka-1");
       cluster.awaitPartitions(each -> each.leader() == 1);
       Files.delete(cluster.logDirectories("kafka-0").get(0).resolve("new-disk"));
       cluster.node("kafka-0").awaitLog(STARTED);
+      cluster.boot("kafka-2");
       cluster.node("kafka-2").awaitLog(STARTED);
       int earlierLog = cluster.node("kafka-0").log().length();
       kill(cluster, "kafka-1");

@@ -10,7 +10,6 @@ import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs the disk watchdog on real brokers. Named pipes stand for the hung disk, because opening one
- * blocks. All brokers share one machine, so the agent of broker 1 answers for every other broker.
+ * blocks.
  */
 @Requires(Requirement.LINUX)
 @Tag("slow")
@@ -46,9 +45,9 @@ class HungDiskTest {
   @Test
   void shutsDownOnlyWhenPartitionGetsAnotherLeader() throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start(SampleBundles.RELEASE, SPEC)) {
-      int usagePort = findFreePort();
-      restartWithWatchdog(cluster, "kafka-1", usagePort);
-      BareNode hung = restartWithWatchdog(cluster, "kafka-0", usagePort);
+      restartWithWatchdog(cluster, "kafka-1");
+      restartWithWatchdog(cluster, "kafka-2");
+      BareNode hung = restartWithWatchdog(cluster, "kafka-0");
       cluster.administer("create alone 0", "topic-config alone segment.ms 1", "produce alone 1 1");
       Path disk = cluster.logDirectories("kafka-0").get(0);
 
@@ -68,18 +67,11 @@ class HungDiskTest {
     }
   }
 
-  private static int findFreePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
-  }
-
-  private static BareNode restartWithWatchdog(PoweredCluster cluster, String pod, int usagePort)
-      throws Exception {
+  private static BareNode restartWithWatchdog(PoweredCluster cluster, String pod) throws Exception {
     BareNode node = cluster.node(pod).stop();
     Files.writeString(node.directory().resolve("format.policy"), REMOVED_BROKERS, APPEND);
     node.configureJvm(node.agentJvmOption() + " -Dkafka-k3s.diskWatchdog=true");
-    node.addVariable("USAGE_PORT", String.valueOf(usagePort));
+    node.addVariable("USAGE_PORT", PoweredCluster.AGENT_PORT);
     node.start().awaitLog("Kafka Server started");
     cluster.awaitInSync(0, 1, 2);
     return node;

@@ -55,4 +55,19 @@ class PowerCutAllReleasesTest {
       assertContainsAll(cluster.followRunbook("find-hanging"), "ProducerId");
     }
   }
+
+  @Reproduces({})
+  void damagedDisksEraseNothing(String release) throws Exception {
+    try (PoweredCluster cluster = PoweredCluster.start(release, PowerCutCases.DEDICATED)) {
+      DamageCases cases = new DamageCases(cluster.setAgentProperty("electionGraceSeconds=20"));
+      cases.soundReplicasRaiseNoAlarm();
+      cases.lastLeaderHasDamagedSegment();
+      cases.repairsDamagedLeaderAndCopiedGap();
+      cases.lastLeaderHasOldDisk();
+      cases.shortenedReplicaLosesItsEvidence();
+      cases.zeroedTimeIndexExpiresNothing();
+      cases.refusesRepairFromReplicaThatCopiedGap();
+      cases.diskOfEarlierInstallationDoesNotJoin();
+    }
+  }
 }

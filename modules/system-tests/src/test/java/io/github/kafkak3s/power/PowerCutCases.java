@@ -2,11 +2,9 @@ package io.github.kafkak3s.power;
 
 import static io.github.kafkak3s.power.PoweredCluster.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
-import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.LoopbackClient.Partition;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +33,10 @@ final class PowerCutCases {
     cluster.emptyDisks("kafka-2");
 
     cluster.boot(CONTROLLER, "kafka-2");
-    cluster.node("kafka-2").awaitLog("another broker is running");
-    cluster.boot("kafka-0");
+
     cluster.node("kafka-2").awaitLog("its offline partitions have a leader on another broker");
+    cluster.boot("kafka-0");
+    cluster.node("kafka-2").awaitLog("cannot prove that a running replica has all records");
     cluster.awaitPartitions(each -> each.leader() < 0);
     cluster.boot("kafka-1");
 
@@ -83,18 +82,13 @@ final class PowerCutCases {
     cluster.awaitInSync(0, 1, 2);
   }
 
-  /** The only remaining disk is not erased, and its replicas lead once a person has agreed. */
+  /** The only remaining disk is not erased, and its replicas lead. */
   static void twoBrokersLoseTheirDisks(PoweredCluster cluster) throws Exception {
     cutPowerWithBrokerTwoLast(cluster);
     cluster.emptyDisks("kafka-0");
     cluster.emptyDisks("kafka-2");
 
     cluster.boot(CONTROLLER, "kafka-0", "kafka-1", "kafka-2");
-    for (String pod : List.of("kafka-0", "kafka-2")) {
-      BareNode waiting = cluster.node(pod).awaitLog("its offline partitions have a leader");
-      assertFalse(waiting.log().contains("Elected"));
-    }
-    cluster.requestElections("kafka-1");
 
     cluster.awaitInSync(0, 1, 2);
     cluster.assertNoRecordLost();

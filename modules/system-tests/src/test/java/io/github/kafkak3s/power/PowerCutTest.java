@@ -7,8 +7,12 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PowerCutTest {
   @Test
-  void emptyDiskOfLastLeaderErasesNothing() throws Exception {
+  void damagedOrEmptyDiskErasesNothing() throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start("4.3.1", PowerCutCases.DEDICATED)) {
+      DamageCases damage = new DamageCases(cluster);
+      damage.repairsDamagedLeaderAndCopiedGap();
+      damage.lastLeaderHasDamagedSegment();
+
       // The guard needs no help from the other brokers, which the runbook relies on.
       cluster.removeAgents("kafka-0", "kafka-1");
       PowerCutCases.lastLeaderLosesItsDisks(cluster);

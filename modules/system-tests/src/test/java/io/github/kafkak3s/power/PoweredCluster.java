@@ -39,6 +39,7 @@ final class PoweredCluster implements AutoCloseable {
       """;
 
   private static final int CLIENT_PORT = 9092;
+  static final String AGENT_PORT = "9309";
 
   private final GeneratedCluster cluster;
   private final Random random = new Random(1);
@@ -92,7 +93,12 @@ final class PoweredCluster implements AutoCloseable {
 
   /** Makes the pods that start from now on elect leaders without first waiting for Kafka. */
   PoweredCluster skipGracePeriod() {
-    agentProperties = " -Dkafka-k3s.electionGraceSeconds=0";
+    return setAgentProperty("electionGraceSeconds=0");
+  }
+
+  /** Sets a property such as {@code diskWatchdog=true} for the pods that start from now on. */
+  PoweredCluster setAgentProperty(String property) {
+    agentProperties += " -Dkafka-k3s." + property;
     return this;
   }
 
@@ -136,8 +142,11 @@ final class PoweredCluster implements AutoCloseable {
     BareNode node = node(pod);
     Files.writeString(node.directory().resolve("format.policy"), cluster.formatPolicy(pod));
     node.configureJvm(
-            withoutAgent.contains(pod) ? "-Dagent=none" : node.agentJvmOption() + agentProperties)
-        .start();
+        withoutAgent.contains(pod)
+            ? "-Dagent=none"
+            : node.agentJvmOption() + " -Dkafka-k3s.peerChecks=true" + agentProperties);
+    node.addVariable("USAGE_PORT", AGENT_PORT);
+    node.start();
   }
 
   /** Kills pods at once, and removes the records that they have not synced. */
@@ -224,6 +233,14 @@ final class PoweredCluster implements AutoCloseable {
   /** Runs the command that {@code status} prints for partitions that stay offline. */
   void requestElections(String pod) throws IOException {
     Files.createFile(node(pod).directory().resolve("elect-leaders"));
+  }
+
+  /** Runs {@code sh /tmp/replicas} in a pod. */
+  BareNode.ProcessResult runReplicasScript(String pod, String arguments)
+      throws IOException, InterruptedException {
+    return cluster
+        .kubectl()
+        .tryRun("sh '" + node(pod).directory().resolve("replicas") + "' " + arguments);
   }
 
   @Override

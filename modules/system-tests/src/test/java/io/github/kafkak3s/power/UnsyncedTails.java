@@ -69,7 +69,7 @@ record UnsyncedTails(Path logDirectory) {
     }
   }
 
-  private static int batchBytes(ByteBuffer log, int position) {
+  static int batchBytes(ByteBuffer log, int position) {
     return BATCH_PREFIX_BYTES + log.getInt(position + Long.BYTES);
   }
 }

@@ -1,6 +1,9 @@
 package io.github.kafkak3s.node.common;
 
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,9 @@ import javax.management.ObjectName;
  * Reads the metrics of the Kafka server in this JVM. A result is empty if Kafka lacks the metric.
  */
 public final class KafkaGauges {
+  /** A gauge refers to its owner through at most this many wrappers and lambdas. */
+  private static final int MAX_DEPTH = 3;
+
   private KafkaGauges() {}
 
   public static Map<String, Long> connectionsByListener() {
@@ -72,5 +78,36 @@ public final class KafkaGauges {
 
   public static Object call(Object target, String getter) throws ReflectiveOperationException {
     return target.getClass().getMethod(getter).invoke(target);
+  }
+
+  /** Returns the objects of a class to which the gauges with the given name refer. */
+  public static List<Object> findOwners(String gauge, String simpleClassName)
+      throws ReflectiveOperationException {
+    List<Object> owners = new ArrayList<>();
+    for (Map.Entry<?, ?> metric : ((Map<?, ?>) call(registry(), "allMetrics")).entrySet()) {
+      if (call(metric.getKey(), "getName").equals(gauge)) {
+        findOwner(metric.getValue(), "." + simpleClassName, MAX_DEPTH).ifPresent(owners::add);
+      }
+    }
+    return owners;
+  }
+
+  private static Optional<Object> findOwner(Object object, String classSuffix, int depth)
+      throws IllegalAccessException {
+    if (object == null || depth < 0) {
+      return Optional.empty();
+    }
+    if (object.getClass().getName().endsWith(classSuffix)) {
+      return Optional.of(object);
+    }
+    for (Field field : object.getClass().getDeclaredFields()) {
+      if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+        Optional<Object> owner = findOwner(field.get(object), classSuffix, depth - 1);
+        if (owner.isPresent()) {
+          return owner;
+        }
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -68,7 +68,9 @@ public final class NodeProperties {
 
   /** Returns the name under which the other Kafka nodes reach this node. */
   public String host() {
-    return HostAndPort.host(isBroker() ? brokerAddress() : controllerAddress());
+    String address = isBroker() ? brokerAddress() : controllerAddress();
+    // A controller outside a pod advertises the host to which it binds.
+    return address == null ? bindHost() : HostAndPort.host(address);
   }
 
   /** Returns the host to which the first listener binds. It is empty for all interfaces. */
@@ -123,7 +125,7 @@ public final class NodeProperties {
   }
 
   /** Returns the pod name, which is the first label of the host name. */
-  private static String podOf(String address) {
+  public static String podOf(String address) {
     return address.replaceFirst("[.:].*", "");
   }
 
@@ -168,7 +170,7 @@ public final class NodeProperties {
     return clientProperties(brokerListener());
   }
 
-  private String brokerListener() {
+  public String brokerListener() {
     return options.getProperty("inter.broker.listener.name").trim();
   }
 

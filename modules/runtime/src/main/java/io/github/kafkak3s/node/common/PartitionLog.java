@@ -2,13 +2,14 @@ package io.github.kafkak3s.node.common;
 
 import static io.github.kafkak3s.node.common.KafkaGauges.call;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.TopicConfig;
@@ -19,8 +20,6 @@ import org.apache.kafka.common.config.TopicConfig;
  * every id into a heap that may be almost full.
  */
 public final class PartitionLog {
-  /** A gauge refers to its log through at most this many wrappers and lambdas. */
-  private static final int MAX_DEPTH = 3;
 
   private final Object log;
 
@@ -31,35 +30,92 @@ public final class PartitionLog {
   /** Returns the logs of this broker. */
   public static Map<String, List<PartitionLog>> byTopic() throws ReflectiveOperationException {
     Map<String, List<PartitionLog>> logs = new HashMap<>();
-    Map<?, ?> metrics = (Map<?, ?>) call(KafkaGauges.registry(), "allMetrics");
-    for (Map.Entry<?, ?> metric : metrics.entrySet()) {
-      if (call(metric.getKey(), "getName").equals("LogEndOffset")) {
-        Optional<Object> log = findLog(metric.getValue(), MAX_DEPTH);
-        if (log.isPresent()) {
-          String topic = ((TopicPartition) call(log.get(), "topicPartition")).topic();
-          logs.computeIfAbsent(topic, key -> new ArrayList<>()).add(new PartitionLog(log.get()));
+    for (Object each : KafkaGauges.findOwners("LogEndOffset", "UnifiedLog")) {
+      PartitionLog log = new PartitionLog(each);
+      logs.computeIfAbsent(log.id().topic(), key -> new ArrayList<>()).add(log);
+    }
+    return logs;
+  }
+
+  /** Returns the logs of this broker that are {@linkplain #isCurrent current}. */
+  public static List<PartitionLog> current() throws ReflectiveOperationException {
+    List<PartitionLog> logs = new ArrayList<>();
+    for (List<PartitionLog> topic : byTopic().values()) {
+      for (PartitionLog each : topic) {
+        if (each.isCurrent()) {
+          logs.add(each);
         }
       }
     }
     return logs;
   }
 
-  private static Optional<Object> findLog(Object object, int depth) throws IllegalAccessException {
-    if (object == null || depth < 0) {
-      return Optional.empty();
+  /**
+   * Returns false for a log that is deleted, or is still being copied from another log directory.
+   */
+  public boolean isCurrent() throws ReflectiveOperationException {
+    return directory().endsWith(id().toString());
+  }
+
+  public TopicPartition id() throws ReflectiveOperationException {
+    return (TopicPartition) call(log, "topicPartition");
+  }
+
+  public Path directory() throws ReflectiveOperationException {
+    return ((File) call(log, "dir")).toPath();
+  }
+
+  public long startOffset() throws ReflectiveOperationException {
+    return (Long) call(log, "logStartOffset");
+  }
+
+  public long highWatermark() throws ReflectiveOperationException {
+    return (Long) call(log, "highWatermark");
+  }
+
+  public long endOffset() throws ReflectiveOperationException {
+    return (Long) call(log, "logEndOffset");
+  }
+
+  public long sizeInBytes() throws ReflectiveOperationException {
+    return (Long) call(log, "size");
+  }
+
+  /** Returns the leader epoch of the record at an offset, or empty if that record is deleted. */
+  public OptionalInt epochAt(long offset) throws ReflectiveOperationException {
+    if (offset < startOffset()) {
+      return OptionalInt.empty();
     }
-    if (object.getClass().getName().endsWith(".UnifiedLog")) {
-      return Optional.of(object);
+    Object cache = call(log, "leaderEpochCache");
+    if (Class.forName("scala.Option").isInstance(cache)) {
+      // Kafka 3.9 wraps the cache.
+      cache = call(cache, "get");
     }
-    for (Field field : object.getClass().getDeclaredFields()) {
-      if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
-        Optional<Object> log = findLog(field.get(object), depth - 1);
-        if (log.isPresent()) {
-          return log;
-        }
-      }
+    return (OptionalInt)
+        cache.getClass().getMethod("epochForOffset", long.class).invoke(cache, offset);
+  }
+
+  public boolean syncsEveryAppend() throws ReflectiveOperationException {
+    return config().getLong(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG) == 1;
+  }
+
+  public boolean allowsUncleanElections() throws ReflectiveOperationException {
+    return config().getBoolean(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG);
+  }
+
+  public boolean isCompacted() throws ReflectiveOperationException {
+    return config()
+        .getList(TopicConfig.CLEANUP_POLICY_CONFIG)
+        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+  }
+
+  /**
+   * Makes Kafka read each segment's age now, so that later damage to a time index cannot change it.
+   */
+  public void cacheSegmentAges() throws ReflectiveOperationException {
+    for (Object segment : (Collection<?>) call(log, "logSegments")) {
+      call(segment, "largestTimestamp");
     }
-    return Optional.empty();
   }
 
   public static long countProducerIds(List<PartitionLog> logs) throws ReflectiveOperationException {
@@ -74,7 +130,7 @@ public final class PartitionLog {
   public static void flushLogsThatSync() throws ReflectiveOperationException {
     for (List<PartitionLog> topic : byTopic().values()) {
       for (PartitionLog each : topic) {
-        if (each.configValue(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG) == 1) {
+        if (each.syncsEveryAppend()) {
           each.log.getClass().getMethod("flush", boolean.class).invoke(each.log, false);
         }
       }
@@ -84,12 +140,12 @@ public final class PartitionLog {
   /** Returns how many more segments the log has than its size requires. */
   public long surplusSegments() throws ReflectiveOperationException {
     long segments = ((Number) call(log, "numberOfSegments")).longValue();
-    long bytes = ((Number) call(log, "size")).longValue();
-    return Math.max(0, segments - 1 - bytes / configValue(TopicConfig.SEGMENT_BYTES_CONFIG));
+    return Math.max(
+        0, segments - 1 - sizeInBytes() / config().getInt(TopicConfig.SEGMENT_BYTES_CONFIG));
   }
 
-  private long configValue(String property) throws ReflectiveOperationException {
-    return ((Number) ((AbstractConfig) call(log, "config")).values().get(property)).longValue();
+  private AbstractConfig config() throws ReflectiveOperationException {
+    return (AbstractConfig) call(log, "config");
   }
 
   /** Returns the {@code producer.id.expiration.ms} that is in effect. */

@@ -9,27 +9,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
 /**
  * Changes the order of partitions' replicas. Such a reassignment copies no data, and completes at
  * once, even for an offline partition. An ongoing move continues.
  */
-final class Assignments {
+public final class Assignments {
   private final Admin admin;
   private final Map<TopicPartition, PartitionReassignment> moves;
 
   /** Reads the ongoing moves. Read the partitions afterwards, because a move may end meanwhile. */
-  Assignments(Admin admin) throws ExecutionException, InterruptedException {
+  public Assignments(Admin admin) throws ExecutionException, InterruptedException {
     this.admin = admin;
     this.moves = admin.listPartitionReassignments().reassignments().get();
   }
 
   /** Returns the replicas that a partition has once its move, if any, is complete. */
-  List<Integer> targetOf(PartitionState partition) {
+  public List<Integer> targetOf(PartitionState partition) {
     List<Integer> target = new ArrayList<>(partition.replicas());
     if (moves.containsKey(partition.id())) {
       target.removeAll(moves.get(partition.id()).removingReplicas());
@@ -61,5 +64,23 @@ final class Assignments {
       }
     }
     return errors;
+  }
+
+  /**
+   * Validates a topic on some brokers, because no request returns a broker's state directly. Kafka
+   * refuses a broker that is fenced or shutting down, but also a broker that is cordoned.
+   */
+  public static Optional<Throwable> findRefusalOf(Admin admin, List<Integer> brokers)
+      throws InterruptedException {
+    NewTopic probe = new NewTopic("__kafka_k3s_election", Map.of(0, brokers));
+    try {
+      admin
+          .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
+          .all()
+          .get();
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      return Optional.of(e.getCause()).filter(InvalidReplicaAssignmentException.class::isInstance);
+    }
   }
 }

@@ -9,6 +9,9 @@ import io.github.kafkak3s.node.evidence.ClusterHistory;
 import io.github.kafkak3s.node.evidence.Durability;
 import io.github.kafkak3s.program.admin.TopicConfigQuery;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,17 +20,17 @@ import java.util.Set;
  * Decides whether the best running replica may be elected without a person. It may if that removes
  * no acknowledged record from the last disk that has it.
  *
- * <p><b>The rule.</b> The best log must supersede the other running logs. In addition, either every
- * other disk is known to be empty, or fewer than {@code min.insync.replicas} replicas lack a proof.
- * A replica has a proof if it is running, syncs every append, and was reported in sync after the
- * last change of the two settings and of the partition's set of replicas.
+ * <p><b>The rule.</b> The best log must supersede the other known logs. In addition, either all
+ * logs are known, or fewer than {@code min.insync.replicas} replicas lack a proof. A replica has a
+ * proof if it is running, syncs every append, and was reported in sync after the last change of the
+ * two settings and of the partition's set of replicas.
  *
  * <p><b>The argument.</b> A replica with a proof has every record that was acknowledged before its
  * report. A record that was acknowledged after all those reports was written under the present
  * settings, to at least {@code min.insync.replicas} of the present replicas. One of them has a
  * proof, and so has synced the record. The metadata log shows every change in between, also to a
- * broker that was down. This assumes that disks keep what they have synced, and that a leader has
- * applied a change by the time another broker reports after that change.
+ * broker that was down. This assumes that a replica that has lost synced records is reported as
+ * new, and that a leader has applied a change by the time another broker reports after that change.
  *
  * <p><b>The cases that it drops.</b> A replica has no proof if it has not been in sync since such a
  * change, even a harmless change, or since the start of the metadata log on this node's disk.
@@ -51,20 +54,26 @@ final class ElectionRule {
   /**
    * Returns the reason to wait for a person, if there is one.
    *
-   * @param empty the brokers that are down and known to have no record of the partition
+   * @param published the logs that agents have published, including those of fenced brokers
    * @param overrides the topic's config overrides, as each running replica sees them
    */
-  Optional<Obstacle> findObstacle(Set<Integer> empty, Set<Map<String, String>> overrides)
+  Optional<Obstacle> findObstacle(List<ReplicaLog> published, Set<Map<String, String>> overrides)
       throws IOException {
-    boolean areAllDisksCompared = partition.replicas().stream()
-        .allMatch(id -> candidates.brokers().contains(id) || empty.contains(id));
+    List<ReplicaLog> others = new ArrayList<>(candidates.others());
+    Set<Integer> compared = new HashSet<>(candidates.brokers());
+    for (ReplicaLog log : published) {
+      if (compared.add(log.broker())) {
+        others.add(log);
+      }
+    }
+    boolean areAllDisksCompared = compared.containsAll(partition.replicas());
     if (!areAllDisksCompared && !overrides.stream().allMatch(this::haveEnoughReplicasProof)) {
       return Optional.of(Obstacle.UNPROVEN);
     }
     ReplicaLog best = candidates.best();
     boolean areOffsetsCurrent = history.broker(best.broker()).lastInSync(partition.id())
         >= Math.max(history.lastRecovery(partition.uniqueId()), unchangedSince());
-    for (ReplicaLog other : candidates.others()) {
+    for (ReplicaLog other : others) {
       if (!best.supersedes(other, areOffsetsCurrent)) {
         return Optional.of(Obstacle.CONFLICT);
       }

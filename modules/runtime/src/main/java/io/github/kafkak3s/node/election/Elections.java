@@ -65,11 +65,14 @@ public final class Elections implements AutoCloseable {
   /**
    * Elects the best replica of each offline partition, if the {@link ElectionRule} allows that.
    *
-   * @param empty the brokers that are down and have no record of these partitions
+   * @param published the logs that agents have published, including those of fenced brokers
    */
-  public void electIfSafe(List<PartitionState> offline, Set<Integer> empty, MetadataLog metadataLog)
+  public void electIfSafe(
+      List<PartitionState> offline,
+      Map<TopicPartition, List<ReplicaLog>> published,
+      MetadataLog metadataLog)
       throws IOException, ExecutionException, InterruptedException {
-    elect(offline, batch -> selectSafe(batch, empty, metadataLog));
+    elect(offline, batch -> selectSafe(batch, published, metadataLog));
   }
 
   /** Elects the best running replica of each offline partition, even if records may be lost. */
@@ -118,7 +121,9 @@ public final class Elections implements AutoCloseable {
   }
 
   private List<Candidates> selectSafe(
-      List<Candidates> batch, Set<Integer> empty, MetadataLog metadataLog)
+      List<Candidates> batch,
+      Map<TopicPartition, List<ReplicaLog>> published,
+      MetadataLog metadataLog)
       throws ExecutionException, InterruptedException {
     Map<Candidates, Set<Map<String, String>>> overrides = readOverrides(batch);
     ClusterHistory history = readHistory(metadataLog);
@@ -128,7 +133,8 @@ public final class Elections implements AutoCloseable {
       history.learnReplicas(partition.uniqueId(), partition.replicas());
       try {
         new ElectionRule(candidates, history)
-            .findObstacle(empty, overrides.get(candidates))
+            .findObstacle(
+                published.getOrDefault(partition.id(), List.of()), overrides.get(candidates))
             .ifPresentOrElse(
                 obstacle -> outcomes.blocked(partition.id(), obstacle, candidates.toString()),
                 () -> safe.add(candidates));

@@ -9,12 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.CreateTopicsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
-import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
 /**
  * Makes Kafka elect the best candidates of some partitions. An unclean election takes the first
@@ -68,7 +65,8 @@ final class RankedElection {
     pending.forEach((id, candidates) -> {
       PartitionState partition = candidates.partition();
       int best = candidates.best().broker();
-      if (partition.onlineReplicas().get(0) != best) {
+      // A replica that is down can start at any moment, so it must not stay ahead either.
+      if (partition.replicas().get(0) != best) {
         List<Integer> target = assignments.targetOf(partition);
         originals.put(id, target);
         // Kafka puts the replicas that a move removes last, unless the request names them.
@@ -77,7 +75,14 @@ final class RankedElection {
     });
     if (!rankings.isEmpty()) {
       originalOrders.save(originals);
-      assignments.reorder(rankings).forEach(this::reject);
+      assignments.reorder(rankings).forEach(this::rejectUnlessFirstRunning);
+    }
+  }
+
+  private void rejectUnlessFirstRunning(TopicPartition id, Throwable error) {
+    Candidates candidates = pending.get(id);
+    if (candidates.partition().onlineReplicas().get(0) != candidates.best().broker()) {
+      reject(id, error);
     }
   }
 
@@ -90,26 +95,9 @@ final class RankedElection {
       }
       int best = candidates.best().broker();
       if (!refusals.containsKey(best)) {
-        refusals.put(best, findRefusalOf(best));
+        refusals.put(best, Assignments.findRefusalOf(admin, List.of(best)));
       }
       refusals.get(best).ifPresent(error -> reject(candidates.partition().id(), error));
-    }
-  }
-
-  /**
-   * Validates a topic on a broker, because no request returns a broker's state directly. Kafka
-   * refuses a broker that is fenced or shutting down, but also a broker that is cordoned.
-   */
-  private Optional<Throwable> findRefusalOf(int broker) throws InterruptedException {
-    NewTopic probe = new NewTopic("__kafka_k3s_election", Map.of(0, List.of(broker)));
-    try {
-      admin
-          .createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
-          .all()
-          .get();
-      return Optional.empty();
-    } catch (ExecutionException e) {
-      return Optional.of(e.getCause()).filter(InvalidReplicaAssignmentException.class::isInstance);
     }
   }
 

@@ -3,9 +3,9 @@ package io.github.kafkak3s.node.election;
 import java.io.IOException;
 
 /** The log of one replica of an offline partition. It does not change without a leader. */
-final class ReplicaLog {
+public final class ReplicaLog {
   /** The last epoch of a log without records. */
-  static final int NO_EPOCH = -1;
+  public static final int NO_EPOCH = -1;
 
   /** Reads the leader epoch of a record. */
   interface Epochs {
@@ -41,7 +41,20 @@ final class ReplicaLog {
     this.epochs = epochs;
   }
 
-  int broker() {
+  /** Describes the log of a broker that is not running, whose earlier records cannot be read. */
+  public static ReplicaLog summary(int broker, long highWatermark, long endOffset, int lastEpoch) {
+    return new ReplicaLog(broker, 0, highWatermark, endOffset, lastEpoch, offset -> NO_EPOCH);
+  }
+
+  static ReplicaLog empty(int broker) {
+    return summary(broker, 0, 0, NO_EPOCH);
+  }
+
+  public long highWatermark() {
+    return highWatermark;
+  }
+
+  public int broker() {
     return broker;
   }
 
@@ -49,11 +62,11 @@ final class ReplicaLog {
     return startOffset;
   }
 
-  long endOffset() {
+  public long endOffset() {
     return endOffset;
   }
 
-  int lastEpoch() {
+  public int lastEpoch() {
     return lastEpoch;
   }
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -29,7 +30,7 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
  * Reads the replicas of one broker, although it does not lead them. Kafka allows that for two
  * special replica ids. Not thread-safe.
  */
-final class ReplicaReader implements AutoCloseable {
+public final class ReplicaReader implements AutoCloseable {
   /** With this id, ListOffsets returns the log end offset of any replica. */
   private static final int DEBUGGING_REPLICA = -2;
 
@@ -49,7 +50,7 @@ final class ReplicaReader implements AutoCloseable {
   /** Null unless the connection has failed. Each further partition would wait for a timeout. */
   private IOException failure;
 
-  ReplicaReader(int broker, String address, Properties client) {
+  public ReplicaReader(int broker, String address, Properties client) {
     this.broker = broker;
     this.connection = new NodeConnection(address, client);
   }
@@ -83,6 +84,23 @@ final class ReplicaReader implements AutoCloseable {
         end,
         lastEpoch,
         epochs));
+  }
+
+  /**
+   * Returns the base offset of the first batch that ends at or after an offset, or
+   * {@link Long#MAX_VALUE} if there is none. The result is empty if the offset is outside the local
+   * log.
+   */
+  public OptionalLong findBatch(TopicPartition partition, long offset) throws IOException {
+    PartitionData data = fetchIgnoringError(partition, offset);
+    Errors error = Errors.forCode(data.errorCode());
+    if (error == Errors.OFFSET_OUT_OF_RANGE || error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
+      return OptionalLong.empty();
+    }
+    checkError(partition, data.errorCode());
+    ByteBuffer batch = recordsOf(data);
+    return OptionalLong.of(
+        batch.remaining() < Long.BYTES ? Long.MAX_VALUE : batch.getLong(batch.position()));
   }
 
   Map<String, String> overridesOf(String topic) throws IOException {
@@ -125,6 +143,13 @@ final class ReplicaReader implements AutoCloseable {
 
   /** Fetches one batch. Kafka returns the first batch whole, even if it exceeds the size limit. */
   private PartitionData fetch(TopicPartition partition, long offset) throws IOException {
+    PartitionData data = fetchIgnoringError(partition, offset);
+    checkError(partition, data.errorCode());
+    return data;
+  }
+
+  private PartitionData fetchIgnoringError(TopicPartition partition, long offset)
+      throws IOException {
     FetchTopic topic = new FetchTopic().setTopic(partition.topic());
     topic
         .partitions()
@@ -140,9 +165,7 @@ final class ReplicaReader implements AutoCloseable {
     if (response.responses().isEmpty()) {
       throw new IOException("broker " + broker + " has throttled a fetch of " + partition);
     }
-    PartitionData data = response.responses().get(0).partitions().get(0);
-    checkError(partition, data.errorCode());
-    return data;
+    return response.responses().get(0).partitions().get(0);
   }
 
   private void checkError(TopicPartition partition, short code) throws IOException {

@@ -12,15 +12,23 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * The empty file {@value #FILE_NAME} in a replica's directory, which shows that the replica has
  * been in sync. It is lost together with the records, whether a disk is replaced or the directory
- * is deleted. Its name is a stored format.
+ * is deleted, and it is removed from a log that has become shorter. Its name is a stored format.
  */
-final class InSyncMarkers {
+public final class InSyncMarkers {
   static final String FILE_NAME = "was-in-sync";
 
   private final List<Path> logDirectories;
 
   InSyncMarkers(List<Path> logDirectories) {
     this.logDirectories = logDirectories;
+  }
+
+  public static boolean isMarked(Path replica) {
+    return Files.exists(replica.resolve(FILE_NAME));
+  }
+
+  public static void remove(Path replica) throws IOException {
+    SyncedFiles.deleteIfExists(replica.resolve(FILE_NAME));
   }
 
   /** Returns the state of a replica, and marks the replica if it is in sync. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.metadata.MetadataRecordType;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -17,6 +18,7 @@ final class MetadataBatch {
   /** The size of the base offset and the length, after which the following positions count. */
   private static final int PREFIX_BYTES = 12;
 
+  private static final int CRC_POSITION = 5;
   private static final int ATTRIBUTES_POSITION = 9;
   private static final int LAST_OFFSET_DELTA_POSITION = 11;
   private static final int RECORDS_POSITION = 49;
@@ -43,6 +45,11 @@ final class MetadataBatch {
     }
     byte[] body = new byte[length];
     segment.readFully(body);
+    CRC32C crc = new CRC32C();
+    crc.update(body, ATTRIBUTES_POSITION, length - ATTRIBUTES_POSITION);
+    if (ByteBuffer.wrap(body).getInt(CRC_POSITION) != (int) crc.getValue()) {
+      throw new IOException("The metadata batch at offset " + baseOffset + " has a wrong checksum");
+    }
     return new MetadataBatch(baseOffset, ByteBuffer.wrap(body));
   }
 

@@ -1,15 +1,13 @@
 package io.github.kafkak3s.node.evidence;
 
+import io.github.kafkak3s.node.common.LogFiles;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -20,7 +18,6 @@ import java.util.function.LongSupplier;
 public final class MetadataLog {
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long CATCH_UP_PAUSE_MILLIS = 100;
-  private static final int OFFSET_DIGITS = 20;
 
   private final Path directory;
   private final LongSupplier committedOffset;
@@ -37,7 +34,7 @@ public final class MetadataLog {
    *     committed, or -1
    */
   public MetadataLog(Path logDirectory, LongSupplier committedOffset) {
-    this.directory = logDirectory.resolve("__cluster_metadata-0");
+    this.directory = logDirectory.resolve(LogFiles.METADATA_PARTITION);
     this.committedOffset = committedOffset;
   }
 
@@ -103,12 +100,7 @@ public final class MetadataLog {
   }
 
   private NavigableMap<Long, Path> listSegments() throws IOException {
-    NavigableMap<Long, Path> segments = new TreeMap<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[0-9]*.log")) {
-      for (Path file : files) {
-        segments.put(Long.valueOf(file.getFileName().toString().substring(0, OFFSET_DIGITS)), file);
-      }
-    }
+    NavigableMap<Long, Path> segments = LogFiles.segments(directory);
     if (segments.isEmpty()) {
       throw new IOException(directory + " has no segment");
     }

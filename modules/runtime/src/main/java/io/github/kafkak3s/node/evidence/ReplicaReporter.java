@@ -71,6 +71,7 @@ public final class ReplicaReporter {
       if (isOutdated || !report.hasSameStatesAs(written)) {
         // A topic that has only just begun to sync may still have older records in the page cache.
         PartitionLog.flushLogsThatSync();
+        new ReportStamps(node).write(report);
         save(broker, report);
         written = report;
         writtenNanos = System.nanoTime();

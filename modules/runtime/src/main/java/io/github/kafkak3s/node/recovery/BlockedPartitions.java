@@ -40,6 +40,12 @@ public final class BlockedPartitions {
     }
   }
 
+  /** Returns whether another attempt at a partition's election would fail in the same way. */
+  boolean needsPerson(TopicPartition partition) {
+    Obstacle obstacle = obstacles.get(partition.toString());
+    return obstacle != null && obstacle != Obstacle.UNREADABLE;
+  }
+
   boolean isEmpty() {
     return obstacles.isEmpty();
   }

@@ -1,20 +1,22 @@
 package io.github.kafkak3s.node.recovery;
 
+import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.KafkaGauges;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.common.PartitionState;
 import io.github.kafkak3s.node.election.Elections;
+import io.github.kafkak3s.node.election.ReplicaLog;
 import io.github.kafkak3s.node.evidence.MetadataLog;
 import io.github.kafkak3s.node.evidence.ReplicaReporter;
 import io.github.kafkak3s.program.admin.Log;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -27,7 +29,9 @@ import org.apache.kafka.common.message.MetadataResponseData;
  * lost unsynced records. Of a partition's running replicas, the broker with the lowest id acts.
  *
  * <p>This class also runs the {@link ReplicaReporter}, which records the evidence for later
- * elections, and carries out an {@link ElectionRequest}. Not thread-safe.
+ * elections, and carries out an administrator's request to elect the best running replicas even if
+ * records may be lost. The {@link ShortLogGuard} uses it until the broker has started, and one
+ * background thread afterwards.
  */
 public final class LeaderRecovery {
   /** The pause is short, because a new partition has no evidence until the next report. */
@@ -44,11 +48,12 @@ public final class LeaderRecovery {
    * because it may also have records that were written with {@code acks=1}. The property lets a
    * test shorten the time.
    */
-  private static final long GRACE_NANOS =
+  static final long GRACE_NANOS =
       TimeUnit.SECONDS.toNanos(Long.getLong("kafka-k3s.electionGraceSeconds", 60));
 
   private final NodeProperties node;
-  private final ElectionRequest request;
+  private final boolean mayIntervene;
+  private final RequestFile request;
   private final BlockedPartitions blocked;
   private final ClusterView view;
   private final MetadataLog metadataLog;
@@ -56,20 +61,22 @@ public final class LeaderRecovery {
   private final Log log = new Log(System.out);
   private final Log reportLog = new Log(System.out);
   private Map<TopicPartition, Long> offlineSinceNanos = Map.of();
+  private volatile long waitedNanos;
   private long nextRoundNanos = System.nanoTime();
 
   /** Whether an election of any broker may have left a partition's replicas in another order. */
   private boolean mayBeReordered = true;
 
-  public LeaderRecovery(
-      NodeProperties node, ElectionRequest request, BlockedPartitions blocked, ClusterView view) {
-    this.node = node;
-    this.request = request;
-    this.blocked = blocked;
-    this.view = view;
+  public LeaderRecovery(AgentContext context) throws IOException {
+    this.node = context.node();
+    this.mayIntervene = context.mayIntervene();
+    this.request = new RequestFile(context.directory().resolve("elect-leaders"));
+    this.blocked = new BlockedPartitions(context.directory());
+    this.view = context.view();
     this.metadataLog =
         new MetadataLog(node.logDirectories().get(0), KafkaGauges::appliedMetadataOffset);
     this.reporter = new ReplicaReporter(node, metadataLog);
+    context.reports().addUsage(blocked::report);
   }
 
   /** Does whatever is due, and returns the milliseconds until the next run. */
@@ -108,20 +115,60 @@ public final class LeaderRecovery {
   }
 
   private void runRound() throws IOException, ExecutionException, InterruptedException {
-    MetadataResponseData metadata;
-    try (NodeConnection broker =
-        new NodeConnection(node.brokerAddress(), node.brokerClientProperties())) {
-      metadata = broker.fetchMetadata();
+    MetadataResponseData metadata = fetchMetadata(node.brokerAddress());
+    Map<TopicPartition, List<ReplicaLog>> overdue = new HashMap<>();
+    findOverduePartitions(PartitionState.offlineAmong(PartitionState.allIn(metadata)))
+        .forEach(partition -> overdue.put(partition.id(), List.of()));
+    elect(metadata, overdue, metadataLog);
+  }
+
+  /**
+   * Elects other leaders for a broker that has not started yet, and returns whether no partition is
+   * blocked.
+   *
+   * @param address the address of a running broker
+   * @param partitions the partitions, each with the logs that its leader must supersede
+   */
+  boolean handOver(
+      String address, Map<TopicPartition, List<ReplicaLog>> partitions, MetadataLog history)
+      throws IOException, ExecutionException, InterruptedException {
+    if ((mayIntervene && !partitions.isEmpty()) || request.isPending()) {
+      elect(fetchMetadata(address), partitions, history);
     }
+    return blocked.isEmpty();
+  }
+
+  boolean needsPerson(TopicPartition partition) {
+    return blocked.needsPerson(partition);
+  }
+
+  /** Counts the time for which the broker has already waited for other brokers before its start. */
+  void shortenFirstGracePeriod(long nanos) {
+    waitedNanos = nanos;
+    mayBeReordered = true;
+  }
+
+  private MetadataResponseData fetchMetadata(String address) throws IOException {
+    try (NodeConnection broker = new NodeConnection(address, node.brokerClientProperties())) {
+      return broker.fetchMetadata();
+    }
+  }
+
+  private void elect(
+      MetadataResponseData metadata,
+      Map<TopicPartition, List<ReplicaLog>> partitions,
+      MetadataLog history)
+      throws IOException, ExecutionException, InterruptedException {
     List<PartitionState> offline = PartitionState.offlineAmong(PartitionState.allIn(metadata));
-    List<PartitionState> overdue = findOverduePartitions(offline);
     mayBeReordered = true;
     try (Elections elections = new Elections(metadata, node.brokerClientProperties(), log)) {
       if (request.isPending()) {
         elections.electBestRunning(offline);
         request.delete();
-      } else {
-        elections.electIfSafe(overdue, Set.of(), metadataLog);
+      } else if (mayIntervene) {
+        List<PartitionState> due = new ArrayList<>(offline);
+        due.removeIf(each -> !partitions.containsKey(each.id()));
+        elections.electIfSafe(due, partitions, history);
       }
       blocked.update(offline, elections.obstacles());
       mayBeReordered = !elections.restorePreferredLeaders()
@@ -135,7 +182,9 @@ public final class LeaderRecovery {
   private List<PartitionState> findOverduePartitions(List<PartitionState> offline) {
     long now = System.nanoTime();
     Map<TopicPartition, Long> since = new HashMap<>();
-    offline.forEach(each -> since.put(each.id(), offlineSinceNanos.getOrDefault(each.id(), now)));
+    offline.forEach(
+        each -> since.put(each.id(), offlineSinceNanos.getOrDefault(each.id(), now - waitedNanos)));
+    waitedNanos = 0;
     offlineSinceNanos = since;
     return offline.stream()
         .filter(each -> now - since.get(each.id()) >= GRACE_NANOS)

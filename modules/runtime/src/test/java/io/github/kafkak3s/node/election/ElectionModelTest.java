@@ -3,10 +3,14 @@ package io.github.kafkak3s.node.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.node.election.RandomRun.Elector;
 import io.github.kafkak3s.node.election.RandomRun.Fault;
+import io.github.kafkak3s.node.election.RandomRun.Guard;
 import io.github.kafkak3s.node.election.RandomRun.Rule;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -23,16 +27,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ElectionModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 
-  private static boolean productionRule(RandomRun run, Candidates candidates, Set<Integer> empty)
-      throws IOException {
+  private static boolean productionRule(
+      RandomRun run, Candidates candidates, List<ReplicaLog> published) throws IOException {
     return new ElectionRule(candidates, run.model.metadata.readFrom(run.metadataStart))
-        .findObstacle(empty, Set.of(run.model.overrides))
+        .findObstacle(published, Set.of(run.model.overrides))
         .isEmpty();
   }
 
   /** The rule of commit 4d4fc80c6, which takes the present state as proof of the past. */
-  private static boolean earlierRule(RandomRun run, Candidates candidates, Set<Integer> empty)
-      throws IOException {
+  private static boolean earlierRule(
+      RandomRun run, Candidates candidates, List<ReplicaLog> published) throws IOException {
     ReplicationModel model = run.model;
     List<ModelBroker> running = model.runningReplicas();
     long reliable = running.stream()
@@ -41,7 +45,8 @@ class ElectionModelTest {
         .count();
     int minIsr = running.stream().mapToInt(model::minIsr).min().orElseThrow();
     boolean areAllDisksCompared = model.replicas.stream()
-        .allMatch(id -> candidates.brokers().contains(id) || empty.contains(id));
+        .allMatch(id -> candidates.brokers().contains(id)
+            || published.stream().anyMatch(log -> log.broker() == id));
     for (ReplicaLog other : candidates.others()) {
       if (!candidates.best().supersedes(other, false)) {
         return false;
@@ -50,14 +55,14 @@ class ElectionModelTest {
     return areAllDisksCompared || model.replicas.size() - reliable < minIsr;
   }
 
-  private static Optional<String> findLoss(int factor, int minIsr, List<Fault> faults, Rule rule)
-      throws IOException {
+  private static Optional<String> findLoss(
+      int factor, int minIsr, List<Fault> faults, Rule rule, Guard guard) throws IOException {
     int elections = 0;
     for (int seed = 0; seed < RUNS; seed++) {
-      RandomRun run = new RandomRun(factor, minIsr, faults, rule, seed);
-      Optional<String> loss = run.findLoss();
-      if (loss.isPresent()) {
-        return Optional.of("seed " + seed + ": " + loss.get());
+      RandomRun run = new RandomRun(factor, minIsr, faults, rule, guard, seed);
+      Map<Elector, String> losses = run.findLosses();
+      if (!losses.isEmpty()) {
+        return Optional.of("seed " + seed + ": " + losses);
       }
       elections += run.electionsWithoutDisk;
     }
@@ -70,14 +75,20 @@ class ElectionModelTest {
   void losesNothingWithAllFaults(int factor, int minIsr) throws IOException {
     assertEquals(
         Optional.empty(),
-        findLoss(factor, minIsr, List.of(Fault.values()), ElectionModelTest::productionRule));
+        findLoss(
+            factor,
+            minIsr,
+            List.of(Fault.values()),
+            ElectionModelTest::productionRule,
+            Guard.SHORT_LOGS));
   }
 
   @ParameterizedTest
   @EnumSource(Fault.class)
   void losesNothingWithOneFault(Fault fault) throws IOException {
     assertEquals(
-        Optional.empty(), findLoss(3, 2, List.of(fault), ElectionModelTest::productionRule));
+        Optional.empty(),
+        findLoss(3, 2, List.of(fault), ElectionModelTest::productionRule, Guard.SHORT_LOGS));
   }
 
   /** The new leader reuses the offsets that an absent broker has deleted. */
@@ -85,17 +96,36 @@ class ElectionModelTest {
   void losesNothingWhenOffsetsOfDeletedRecordsAreReused() throws IOException {
     List<Fault> faults = List.of(Fault.DELETED_RECORDS, Fault.MANUAL_ELECTION);
 
-    assertEquals(Optional.empty(), findLoss(3, 1, faults, ElectionModelTest::productionRule));
+    assertEquals(
+        Optional.empty(),
+        findLoss(3, 1, faults, ElectionModelTest::productionRule, Guard.SHORT_LOGS));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"MIN_ISR_CHANGE", "FLUSH_CHANGE", "DELETED_MARKER"})
   void findsLossInEarlierRule(Fault fault) throws IOException {
-    assertTrue(findLoss(3, 2, List.of(fault), ElectionModelTest::earlierRule).isPresent());
+    assertTrue(findLoss(3, 2, List.of(fault), ElectionModelTest::earlierRule, Guard.NEW_DISKS)
+        .isPresent());
   }
 
   @Test
   void findsNoLossInEarlierRuleWithoutThoseFaults() throws IOException {
-    assertEquals(Optional.empty(), findLoss(3, 2, List.of(), ElectionModelTest::earlierRule));
+    assertEquals(
+        Optional.empty(),
+        findLoss(3, 2, List.of(), ElectionModelTest::earlierRule, Guard.NEW_DISKS));
+  }
+
+  /** In commit 2f780f873, Kafka elects the faulty disk, and the agent trusts its evidence. */
+  @ParameterizedTest
+  @EnumSource(names = {"SHORTENED_LOG", "OLD_DISK"})
+  void findsLossIfOnlyNewDisksAreGuarded(Fault fault) throws IOException {
+    Set<Elector> culprits = EnumSet.noneOf(Elector.class);
+    for (int seed = 0; seed < 100_000 && culprits.size() < 2; seed++) {
+      culprits.addAll(new RandomRun(
+              3, 2, List.of(fault), ElectionModelTest::productionRule, Guard.NEW_DISKS, seed)
+          .findLosses()
+          .keySet());
+    }
+    assertEquals(EnumSet.allOf(Elector.class), culprits);
   }
 }

@@ -77,7 +77,7 @@ class ElectionRuleTest {
   private Optional<Obstacle> decide(ClusterHistory history, Set<Integer> empty, ReplicaLog... logs)
       throws IOException {
     return new ElectionRule(candidates(REPLICAS, logs), history)
-        .findObstacle(empty, Set.of(overrides));
+        .findObstacle(empty.stream().map(ReplicaLog::empty).toList(), Set.of(overrides));
   }
 
   private Optional<Obstacle> decide() throws IOException {

@@ -28,6 +28,15 @@ final class ModelBroker {
   boolean hasNewDiskMarker;
   boolean hasInSyncMarker;
 
+  /** Whether the disk may have lost synced records without a trace, and has not caught up since. */
+  boolean hasUndetectableLoss;
+
+  /** Whether a checkpoint, a report's stamp or another replica shows a loss. */
+  boolean hasKnownLoss;
+
+  int reportCount;
+  private ModelBroker image;
+
   /** Whether the agent of commit 4d4fc80c6 would have published that the broker is copying. */
   boolean isKnownToCatchUp;
 
@@ -58,6 +67,48 @@ final class ModelBroker {
     truncateTo(kept + random.nextInt(log.size() - kept + 1));
     syncedEnd = log.size();
     highWatermark = Math.max(start, highWatermark - random.nextInt(3));
+  }
+
+  /** Cuts the log as Kafka's recovery does, and returns whether the checkpoint shows that. */
+  boolean shortenLog(Random random) {
+    int checkpoint = highWatermark;
+    truncateTo(start + random.nextInt(log.size() - start + 1));
+    return log.size() < checkpoint;
+  }
+
+  void saveImage() {
+    image = new ModelBroker(id, staticMinIsr);
+    image.copyDiskFrom(this);
+    image.reportCount = reportCount;
+  }
+
+  boolean hasImage() {
+    return image != null;
+  }
+
+  /** Returns to the saved image, and returns whether the stamp of the last report shows that. */
+  boolean restoreImage() {
+    copyDiskFrom(image);
+    return image.reportCount < reportCount;
+  }
+
+  private void copyDiskFrom(ModelBroker other) {
+    log.clear();
+    log.addAll(other.log);
+    start = other.start;
+    highWatermark = other.highWatermark;
+    syncedEnd = log.size();
+    hasInSyncMarker = other.hasInSyncMarker;
+  }
+
+  void markLoss() {
+    hasKnownLoss = true;
+    hasInSyncMarker = false;
+  }
+
+  /** Returns whether the replica has lost records, and still has its evidence. */
+  boolean hasHiddenLoss() {
+    return hasUndetectableLoss && hasInSyncMarker;
   }
 
   void deleteDirectory() {

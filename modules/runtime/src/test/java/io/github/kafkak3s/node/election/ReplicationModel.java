@@ -118,6 +118,7 @@ final class ReplicationModel {
     following.add(follower.id);
     if (end >= Math.max(source.highWatermark, epochStart) && inSync.add(follower.id)) {
       follower.isKnownToCatchUp = false;
+      follower.hasUndetectableLoss = false;
       metadata.changePartition().setIsr(List.copyOf(inSync));
       finishMove();
     }
@@ -164,7 +165,15 @@ final class ReplicationModel {
     commit();
   }
 
-  /** Starts a broker. The guard holds a new disk back until the partition has another leader. */
+  /** Returns whether Kafka would elect a fenced broker as soon as it starts. */
+  boolean awaits(ModelBroker broker) {
+    return isOffline() && inSync.contains(broker.id);
+  }
+
+  /**
+   * Starts a broker. The earlier guard holds a new disk back until the partition has another
+   * leader.
+   */
   void start(ModelBroker broker) {
     fence(broker);
     if (broker.isRunning || (broker.hasNewDiskMarker && isOffline())) {
@@ -172,10 +181,11 @@ final class ReplicationModel {
     }
     broker.isKnownToCatchUp |= broker.hasNewDiskMarker;
     broker.hasNewDiskMarker = false;
+    broker.hasKnownLoss = false;
     broker.isRunning = true;
     broker.isFenced = false;
     metadata.register(broker.id);
-    if (isOffline() && inSync.contains(broker.id)) {
+    if (awaits(broker)) {
       leader = broker.id;
       metadata.changePartition().setLeader(leader);
       startEpoch();
@@ -187,6 +197,7 @@ final class ReplicationModel {
     if (!broker.isRunning) {
       return;
     }
+    broker.reportCount++;
     Map<String, State> states = new HashMap<>();
     if (!isOffline() && inSync.contains(broker.id)) {
       broker.hasInSyncMarker = true;
@@ -216,6 +227,7 @@ final class ReplicationModel {
     epoch++;
     following.clear();
     if (hasRunningLeader()) {
+      brokers.get(leader).hasUndetectableLoss = false;
       epochStart = brokers.get(leader).log.size();
       acknowledged.retainAll(brokers.get(leader).records());
     }

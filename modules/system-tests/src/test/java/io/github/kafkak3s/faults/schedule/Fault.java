@@ -16,7 +16,12 @@ public enum Fault implements Verb {
   ISOLATE("", Effect.OUTAGE, 0, "node $node disconnect", "node $node connect"),
   EMPTY_DISK("", Effect.NONE, 0, "node $node empty-volumes", ""),
   OLD_DISK("", Effect.NONE, 0, "node $node restore-volumes old", ""),
-  DAMAGE(" [a-z]+-[0-9] (value|length|time-index)", Effect.NONE, 0, "damage $node $arguments", ""),
+  DAMAGE(
+      " [a-z]+-[0-9] (value|length|time-index|snapshot)",
+      Effect.NONE,
+      0,
+      "damage $node $arguments",
+      ""),
   CLOCK(" [-+]" + DURATION, Effect.NONE, 0, "clock $node $arguments", "clock $node 0"),
   POD_NETWORK(
       " (all|inbound|large|link [1-3])",

@@ -38,10 +38,12 @@ final class RandomSchedule {
       lines.add("");
       maybeCommit();
       sleepUpTo(10);
-      if (random.nextInt(4) == 0) {
-        cutAllPower();
-      } else {
-        failOneNode();
+      switch (random.nextInt(8)) {
+        case 0, 1 -> cutAllPower();
+        case 2 -> stepClock();
+        case 3 -> breakPodNetwork();
+        case 4 -> damageDisk();
+        default -> failOneNode();
       }
       if (incident % INCIDENTS_PER_VERIFICATION == 0) {
         lines.add("verify");
@@ -83,6 +85,43 @@ final class RandomSchedule {
       lines.addAll(List.of("repair !" + pickNode(true), "await-writes", "status"));
     }
     lines.add("repair all");
+  }
+
+  private void stepClock() {
+    int node = pickNode(false);
+    lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "-10m")));
+    sleepUpTo(30);
+    lines.addAll(List.of("await-writes", "status", "repair " + node));
+  }
+
+  private void breakPodNetwork() {
+    int node = pickNode(false);
+    lines.add("pod-network " + node + " "
+        + pick(List.of("all", "inbound", "large", "link " + (node % 3 + 1))));
+    sleepUpTo(60);
+    lines.addAll(List.of("status", "repair " + node));
+  }
+
+  private void damageDisk() {
+    if (mayBeRolling) {
+      // A repair needs all brokers, and a broker that stops cleanly does not recover its log.
+      lines.add("verify");
+      mayBeRolling = false;
+    }
+    int node = pickNode(false);
+    String partition = "plain-" + random.nextInt(3);
+    String damage = "damage " + node + " " + partition + " " + pick(List.of("value", "length"));
+    switch (random.nextInt(3)) {
+      case 0 ->
+        lines.addAll(
+            List.of(damage, "in-pod " + node + " sh /tmp/replicas repair $run." + partition));
+      case 1 -> lines.addAll(List.of(damage, "power-cut all", "repair all"));
+      default -> {
+        lines.add("snapshot " + node);
+        sleepUpTo(15);
+        lines.addAll(List.of("power-cut all", "old-disk " + node, "repair all"));
+      }
+    }
   }
 
   private void maybeCommit() {

@@ -126,7 +126,7 @@ class ScheduleTest {
         }
       }
     }
-    assertEquals(EnumSet.range(Fault.KILL, Fault.EMPTY_DISK), used);
+    assertEquals(EnumSet.allOf(Fault.class), used);
   }
 
   @Test

@@ -7,17 +7,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The file {@code elect-leaders}, which an administrator creates to give all offline partitions
- * their best running replica as the leader, even if records may be lost. The request works once,
- * and expires so that it cannot apply to a later outage.
+ * A file that an administrator creates to allow a step that may discard records. The request works
+ * once, and expires so that it cannot apply to a later outage.
  */
-public final class ElectionRequest {
+final class RequestFile {
   private static final Duration LIFETIME = Duration.ofMinutes(2);
 
   private final Path file;
 
-  public ElectionRequest(Path directory) {
-    this.file = directory.resolve("elect-leaders");
+  /** Deletes a request that a crash has interrupted, because it may be about another outage. */
+  RequestFile(Path file) throws IOException {
+    this.file = file;
+    delete();
   }
 
   boolean isPending() throws IOException {
@@ -25,7 +26,7 @@ public final class ElectionRequest {
         && Files.getLastModifiedTime(file).toInstant().plus(LIFETIME).isAfter(Instant.now());
   }
 
-  public void delete() throws IOException {
+  void delete() throws IOException {
     Files.deleteIfExists(file);
   }
 }

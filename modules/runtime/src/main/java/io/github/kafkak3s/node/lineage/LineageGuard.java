@@ -1,0 +1,148 @@
+package io.github.kafkak3s.node.lineage;
+
+import io.github.kafkak3s.node.common.AgentContext;
+import io.github.kafkak3s.node.common.AgentPort;
+import io.github.kafkak3s.node.common.BackgroundTask;
+import io.github.kafkak3s.node.common.HostAndPort;
+import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.lineage.Controllers.State;
+import io.github.kafkak3s.program.SyncedFiles;
+import io.github.kafkak3s.program.admin.Log;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps Kafka from starting beside a controller of another {@link Lineage}. The cluster id comes
+ * from Git, so Kafka would accept that controller, and one metadata log would overwrite the other.
+ * The file {@value #NAME} in each log directory is a stored format.
+ */
+public final class LineageGuard {
+
+  private static final String NAME = "lineage";
+  private static final long PAUSE_MILLIS = 500;
+  private static final long NEW_PAUSE_MILLIS = 2_000;
+  private static final long SETTLED_PAUSE_MILLIS = 60_000;
+
+  /**
+   * How long to wait for a majority of the controllers, without which Kafka cannot work anyway. The
+   * wait is limited, because a NetworkPolicy may block only the agents' port.
+   */
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final AgentContext context;
+  private final NodeProperties node;
+  private final Log log = new Log(System.out);
+  private volatile String directoryId = "";
+  private volatile Lineage lineage;
+  private volatile boolean isWaiting = true;
+  private volatile List<String> conflicts = List.of();
+
+  /** Publishes the lineage of this Kafka node. */
+  public LineageGuard(AgentContext context) {
+    this.context = context;
+    this.node = context.node();
+    this.lineage = readOwn();
+    context.reports().addPage(NAME, this::page);
+    context
+        .reports()
+        .addUsage(values -> conflicts.forEach(pod -> values.put("hold.FOREIGN_DISK." + pod, 1L)));
+  }
+
+  private String page() {
+    if (isWaiting) {
+      return Controllers.formatPage(State.WAITING, "", lineage);
+    }
+    boolean isCaughtUp = context.view().isCaughtUp() && !directoryId.isEmpty();
+    return Controllers.formatPage(
+        isCaughtUp ? State.CAUGHT_UP : State.RUNNING, directoryId, lineage);
+  }
+
+  /** Returns once Kafka may start, and then keeps the lineage up to date. */
+  public void awaitSafeStart() throws InterruptedException {
+    long lastConflictNanos = System.nanoTime();
+    while (!lineage.isEmpty()) {
+      Controllers controllers = queryControllers();
+      boolean hasMixedDisks =
+          node.logDirectories().stream().anyMatch(each -> read(each).isForeignTo(lineage));
+      conflicts = hasMixedDisks ? List.of(node.pod()) : controllers.findConflicts(lineage);
+      if (!conflicts.isEmpty()) {
+        lastConflictNanos = System.nanoTime();
+        log.printOnce(
+            node.pod() + " waits, because its disk is from another installation than a disk of "
+                + String.join(" and ", conflicts)
+                + ". See docs/damaged-disks.md#disks-of-two-installations.");
+      } else if (controllers.hasMajorityResponded()
+          || System.nanoTime() - lastConflictNanos > SILENCE_NANOS) {
+        break;
+      }
+      Thread.sleep(PAUSE_MILLIS);
+      lineage = readOwn();
+    }
+    conflicts = List.of();
+    isWaiting = false;
+    BackgroundTask.repeat(NAME, NEW_PAUSE_MILLIS, this::update);
+  }
+
+  private long update() throws IOException {
+    if (!context.view().isCaughtUp()) {
+      return NEW_PAUSE_MILLIS;
+    }
+    Properties meta = new Properties();
+    try (Reader reader =
+        Files.newBufferedReader(node.logDirectories().get(0).resolve("meta.properties"))) {
+      meta.load(reader);
+    }
+    directoryId = meta.getProperty("directory.id", "");
+    lineage = queryControllers().extend(lineage);
+    for (Path directory : node.logDirectories()) {
+      if (!read(directory).text().equals(lineage.text())) {
+        SyncedFiles.write(directory.resolve(NAME), lineage.text() + "\n");
+      }
+    }
+    return lineage.isEmpty() ? NEW_PAUSE_MILLIS : SETTLED_PAUSE_MILLIS;
+  }
+
+  private Controllers queryControllers() {
+    Set<String> hosts = context.controllers().stream()
+        .map(HostAndPort::host)
+        .collect(Collectors.toCollection(TreeSet::new));
+    Controllers controllers = new Controllers(hosts.size());
+    String earlierRelease = Controllers.formatPage(State.RUNNING, "", Lineage.EMPTY);
+    for (String host : hosts) {
+      try {
+        String page =
+            host.equals(node.host()) ? page() : AgentPort.fetch(host, NAME).orElse(earlierRelease);
+        controllers.addPage(NodeProperties.podOf(host), page);
+      } catch (IOException | RuntimeException e) {
+        // A controller that is down makes this comparison itself when it starts.
+      }
+    }
+    return controllers;
+  }
+
+  private Lineage readOwn() {
+    return node.logDirectories().stream()
+        .map(LineageGuard::read)
+        .filter(each -> !each.isEmpty())
+        .findFirst()
+        .orElse(Lineage.EMPTY);
+  }
+
+  private static Lineage read(Path logDirectory) {
+    try {
+      return Lineage.parse(
+          Files.readString(logDirectory.resolve(NAME), StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      return Lineage.EMPTY;
+    }
+  }
+}

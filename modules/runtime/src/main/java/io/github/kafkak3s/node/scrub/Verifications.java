@@ -1,0 +1,187 @@
+package io.github.kafkak3s.node.scrub;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.kafkak3s.node.common.AgentContext;
+import io.github.kafkak3s.node.common.AgentPort;
+import io.github.kafkak3s.program.admin.Log;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Lets one agent have the replicas of several Kafka nodes verified. The agents' port has no
+ * authentication, so it accepts no requests. Instead, each agent polls the pages of its peers,
+ * which name partitions only by a hash. Thread-safe.
+ *
+ * <pre>
+ * request ID HASH     this agent's request; the hash can be "all"
+ * state ID STATE      this agent's progress with a request
+ * damage HASH DAMAGE  a damaged replica of this Kafka node
+ * </pre>
+ */
+final class Verifications {
+
+  static final String PAGE = "verifications";
+  static final long PAUSE_MILLIS = 3_000;
+
+  /** The names are part of the page. */
+  enum State {
+    RUNNING,
+    VERIFIED,
+    NO_REPLICA,
+    FAILED
+  }
+
+  /** The answer of one Kafka node. */
+  static final class Result {
+    final State state;
+    final List<Damage> damage;
+
+    Result(State state, List<Damage> damage) {
+      this.state = state;
+      this.damage = damage;
+    }
+  }
+
+  private static final String ALL = "all";
+  private static final long POLL_MILLIS = 500;
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  private final AgentContext context;
+  private final DiskVerifier verifier;
+  private final DamagedReplicas damaged;
+  private final Runnable onAllVerified;
+
+  /** The state line for the last request of each host. */
+  private final Map<String, String> states = new ConcurrentHashMap<>();
+
+  private volatile String requestLine = "";
+
+  Verifications(
+      AgentContext context,
+      DiskVerifier verifier,
+      DamagedReplicas damaged,
+      Runnable onAllVerified) {
+    this.context = context;
+    this.verifier = verifier;
+    this.damaged = damaged;
+    this.onAllVerified = onAllVerified;
+  }
+
+  String page() {
+    // The states are read first, so that the damage is at least as recent.
+    StringBuilder page = new StringBuilder(requestLine + String.join("", states.values()));
+    damaged
+        .byPartition()
+        .forEach((name, damage) -> page.append("damage " + hash(name) + " " + damage + "\n"));
+    return page.toString();
+  }
+
+  /**
+   * Carries out the new requests of all agents, and returns the milliseconds until the next run.
+   */
+  long serveRequests() throws IOException, InterruptedException {
+    Set<String> hosts = context.peerHosts();
+    hosts.add(context.node().host());
+    for (String host : hosts) {
+      for (Map.Entry<String, String> request :
+          entries(fetchPage(host), "request").entrySet()) {
+        String start = "state " + request.getKey() + " ";
+        if (!states.getOrDefault(host, "").startsWith(start)) {
+          states.put(host, start + State.RUNNING + "\n");
+          states.put(host, start + verify(request.getValue()) + "\n");
+        }
+      }
+    }
+    damaged.removeObsolete();
+    return PAUSE_MILLIS;
+  }
+
+  private State verify(String subject) throws InterruptedException {
+    if (!verifier.isKafkaRunning()) {
+      return State.FAILED;
+    }
+    try {
+      int count = verifier.verifyNow(name -> subject.equals(ALL) || subject.equals(hash(name)));
+      damaged.removeObsolete();
+      if (subject.equals(ALL)) {
+        onAllVerified.run();
+      }
+      return count == 0 ? State.NO_REPLICA : State.VERIFIED;
+    } catch (IOException | ReflectiveOperationException | RuntimeException e) {
+      System.out.println("The requested verification has failed: " + Log.messageWithCauses(e));
+      return State.FAILED;
+    }
+  }
+
+  /** Has one or all partitions verified, and returns the result of each host. */
+  synchronized Map<String, Result> request(Optional<String> partition, Collection<String> hosts)
+      throws InterruptedException {
+    String id = UUID.randomUUID().toString();
+    String subject = partition.map(Verifications::hash).orElse(ALL);
+    requestLine = "request " + id + " " + subject + "\n";
+    try {
+      Map<String, Result> results = new TreeMap<>();
+      for (String host : hosts) {
+        results.put(host, awaitResult(host, id, subject));
+      }
+      return results;
+    } finally {
+      requestLine = "";
+    }
+  }
+
+  private Result awaitResult(String host, String id, String subject) throws InterruptedException {
+    long lastProgress = System.nanoTime();
+    while (System.nanoTime() - lastProgress < SILENCE_NANOS) {
+      String page = fetchPage(host);
+      Map<String, String> progress = entries(page, "state");
+      State state = State.valueOf(progress.getOrDefault(id, State.RUNNING.name()));
+      if (state != State.RUNNING) {
+        Map<String, String> damage = entries(page, "damage");
+        damage.keySet().removeIf(hash -> !subject.equals(ALL) && !subject.equals(hash));
+        return new Result(
+            state, damage.values().stream().map(Damage::parse).collect(Collectors.toList()));
+      }
+      if (progress.containsValue(State.RUNNING.name())) {
+        lastProgress = System.nanoTime();
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    return new Result(State.FAILED, List.of());
+  }
+
+  private String fetchPage(String host) {
+    try {
+      return host.equals(context.node().host())
+          ? page()
+          : AgentPort.fetch(host, PAGE).orElse("");
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** Returns the rest of each line of one type, by its second word. */
+  private static Map<String, String> entries(String page, String type) {
+    Map<String, String> entries = new HashMap<>();
+    page.lines()
+        .map(line -> line.split(" ", 3))
+        .filter(words -> words.length == 3 && words[0].equals(type))
+        .forEach(words -> entries.put(words[1], words[2]));
+    return entries;
+  }
+
+  private static String hash(String partition) {
+    return UUID.nameUUIDFromBytes(partition.getBytes(UTF_8)).toString();
+  }
+}

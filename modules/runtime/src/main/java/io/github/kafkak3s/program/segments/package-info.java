@@ -1,0 +1,2 @@
+/** Reads Kafka's segment files, for the backup and for the agent. */
+package io.github.kafkak3s.program.segments;
