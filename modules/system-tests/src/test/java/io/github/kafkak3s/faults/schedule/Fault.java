@@ -22,7 +22,7 @@ public enum Fault implements Verb {
       0,
       "damage $node $arguments",
       ""),
-  CLOCK(" [-+]" + DURATION, Effect.NONE, 0, "clock $node $arguments", "clock $node 0"),
+  CLOCK(" [-+]" + DURATION, Effect.FAILOVER, 2, "clock $node $arguments", "clock $node 0"),
   POD_NETWORK(
       " (all|inbound|large|link [1-3])",
       Effect.NO_PROMISE,

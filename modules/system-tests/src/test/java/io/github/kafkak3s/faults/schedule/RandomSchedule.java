@@ -89,7 +89,8 @@ final class RandomSchedule {
 
   private void stepClock() {
     int node = pickNode(false);
-    lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "-10m")));
+    // The repair is a step back.
+lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "+10m")));
     sleepUpTo(30);
     lines.addAll(List.of("await-writes", "status", "repair " + node));
   }
