@@ -2652,6 +2652,13 @@ log: |
   [2026-12-20 18:44:04,000] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)
   org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1710213, computed crc = 3370412)
 ---
+state: long start after a fixed crash loop
+at: [kafka-2]
+kafka:
+  restartCount: 4
+  state: {running: {startedAt: "2026-12-20T18:42:30Z"}}
+  lastState: {terminated: {exitCode: 1, startedAt: "2026-12-20T18:42:00Z", finishedAt: "2026-12-20T18:42:20Z", message: No space left on device}}
+---
 state: crash loop with exit code 0
 at: [kafka-2]
 kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 0}}}

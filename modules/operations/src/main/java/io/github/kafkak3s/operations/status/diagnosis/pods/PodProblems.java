@@ -191,7 +191,16 @@ public record PodProblems(StatusContext context) {
     Optional<Problem> failed =
         failure.flatMap(end -> diagnoseContainerFailure(pod, container, end));
     if (failed.isPresent()) {
-      return withAffectedPod(pod, failed.get(), "cannot run");
+      return container.hasOutlivedFailure(context.time())
+          ? withAffectedPod(
+              pod,
+              failed
+                  .get()
+                  .withHelp(
+                      "if you have fixed this, wait. The current start has lasted longer than the one that failed",
+                      failed.get().help()),
+              "has crashed repeatedly")
+          : withAffectedPod(pod, failed.get(), "cannot run");
     }
     if (!container.isInit()) {
       return diagnoseFailingReadiness(pod);
