@@ -2853,3 +2853,14 @@ links:
   orders-brokers-0: {orders-brokers-2: UNREACHABLE}
   orders-brokers-1: {orders-brokers-2: UNREACHABLE}
   orders-brokers-2: {orders-brokers-0: UNREACHABLE, orders-brokers-1: UNREACHABLE}
+---
+state: recovery that cuts off torn segments, whose errors look like those of damaged metadata
+at: [kafka-2]
+kafka: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+log: |
+  [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-0/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
+  org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
+  [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-1/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
+  org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
+  [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-2/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
+  org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)

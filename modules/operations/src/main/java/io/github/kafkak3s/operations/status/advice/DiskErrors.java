@@ -274,7 +274,7 @@ public final class DiskErrors {
       KnownError.when(
           "Record is corrupt \\(stored crc = \\d+, computed|Error loading metadata log record"
               + "|minimum record overhead.*__cluster_metadata",
-          error -> !error.pod().isServing(),
+          ErrorContext::hasExitedWithError,
           (error, match) -> Problem.error(
                   "The cluster metadata on the disk of " + error.pod().name() + " is damaged")
               .withHelp(

@@ -115,6 +115,16 @@ public record ErrorContext(
         other -> context.workloadOf(pod).filter(other::isOwnedBy).isPresent());
   }
 
+  /**
+   * Returns whether the pod is down because a process has ended itself, rather than been killed.
+   */
+  boolean hasExitedWithError() {
+    return !pod.isServing()
+        && pod.containers().stream()
+            .flatMap(each -> each.failure().stream())
+            .anyMatch(end -> end.exitCode() == 1);
+  }
+
   DataPaths dataPaths() {
     return new DataPaths(pod, context.committed().node(pod.name()), message);
   }

@@ -102,6 +102,9 @@ public final class FailureLog {
    */
   private static final String SLOW_EVENT = "Exceptionally slow controller event";
 
+  /** A warning of log recovery, which cuts the segment off and continues. */
+  private static final String RECOVERED_SEGMENT = "Found invalid messages in log segment";
+
   /** Matches the API server's response when no log is available. */
   private static final Pattern LOG_UNAVAILABLE_MESSAGE =
       Pattern.compile("Error from server.*|unable to retrieve container logs .*");
@@ -384,6 +387,7 @@ public final class FailureLog {
     for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
       String level = parseLogLevel(lines.get(i));
       if (!level.isEmpty()
+          && !lines.get(i).contains(RECOVERED_SEGMENT)
           && (!level.matches("INFO|DEBUG|TRACE")
               || ID_CONFLICT.matcher(lines.get(i)).find())) {
         String words = errorMessageAt(i);

@@ -280,7 +280,8 @@ public record KafkaProblems(
   }
 
   public List<Problem> diagnoseSlowResponse() {
-    return kafka.query().isSlow()
+    // Without a majority of the controllers, a timeout is expected.
+    return kafka.query().isSlow() && (controllers.hasMajority() || context.hasLeader())
         ? List.of(KafkaMessages.slowResponse(
             context, controllers.all().stream().findFirst().orElse("")))
         : List.of();
