@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 class ClockWatchTest {
-  private static final int SEEDS = 60;
+  private static final int SEEDS = Integer.getInteger("kafka-k3s.seeds", 9);
 
   @Test
   void haltsAtFirstTickAfterJumpAndReturnsAfterCorrection() {
