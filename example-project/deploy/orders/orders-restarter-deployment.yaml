@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=b506491a4d
+            - orders=4c738e675c
           resources:
             requests:
               cpu: 20m

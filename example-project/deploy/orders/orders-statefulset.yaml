@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: b506491a4d
-    kafka-k3s/defaults: "12"
+    kafka-k3s/rollout: 4c738e675c
+    kafka-k3s/defaults: "13"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
@@ -132,7 +132,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true
             - CLASSPATH=/etc/kafka-k3s/node.jar
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
@@ -224,6 +224,8 @@ spec:
                   name: orders-node-program
               - configMap:
                   name: orders-node-program.2
+              - configMap:
+                  name: orders-node-program.3
         - name: logs
           emptyDir:
             sizeLimit: 128Mi

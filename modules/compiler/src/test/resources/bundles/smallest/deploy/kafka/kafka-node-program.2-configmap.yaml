@@ -2,7 +2,9 @@
 # This jar is part of node.jar, which does not fit into one ConfigMap.
 # node.jar runs in Kafka's pods, with access to their disks. It can:
 # - decide whether a controller may format an empty disk, and repair its quorum state
-# - hold back a broker with a new disk, and elect leaders for offline partitions
+# - hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions
+# - verify the log files, and copy a damaged replica again on request
+# - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
 # - expire producer ids that threaten the heap
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
@@ -20,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: e66ab9123b481820e6019306fcfb9c58bc1eef190c08aa08fb88a9f8b5f2abce
+    kafka-k3s/jar-sha256: d74ec42501d6adeca6bc49b440307a281d6f37619c2b8eeecb102bd527d58a9f
 binaryData:
-  node-2-e66ab9123b481820.jar: BASE64
+  node-2-d74ec42501d6adec.jar: BASE64
