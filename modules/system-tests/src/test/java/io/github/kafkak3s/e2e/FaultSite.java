@@ -108,6 +108,10 @@ final class FaultSite {
             "http://s3." + storage.name() + ".svc:9000",
             "secret: backup-storage",
             "secret: storage",
+            // Starts then load a metadata snapshot, as they do in a cluster that is over an hour
+            // old.
+            "\n  config:\n",
+            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n",
             // The workload creates its own topics.
             "writes: [orders.placed]",
             "superUser: true",

@@ -146,7 +146,7 @@ class PodTemplateTest {
                 + ".properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError"
                 + " -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true"
                 + " -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts"
-                + " -Dsun.net.inetaddr.ttl=1 -XX:+UseZGC -Da=b",
+                + " -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -XX:+UseZGC -Da=b",
             "USAGE_PORT=9309",
             "/opt/kafka/bin/kafka-server-start.sh"),
         command.subList(command.size() - 3, command.size()));

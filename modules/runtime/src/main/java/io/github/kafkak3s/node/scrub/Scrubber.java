@@ -71,11 +71,11 @@ public final class Scrubber {
     }
     try {
       if (!hasStarted) {
+        verifier.verifyKnownDamage();
         hasStarted = true;
         for (PartitionLog each : PartitionLog.current()) {
           each.cacheSegmentAges();
         }
-        verifier.verifyKnownDamage();
       } else if (progress.beginIfDue(now())) {
         runPass();
       }
