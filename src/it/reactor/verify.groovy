@@ -14,7 +14,7 @@ assert log.contains('mvn -f orders kafka-k3s:generate "-Dkafka-k3s.outputDirecto
 assert !log.contains('not marked as thread-safe') && !log.contains('@threadSafe')
 ['orders', 'billing'].each {
   assert new File(basedir, "${it}/known.txt").text.contains(" ${it}/")
-  assert log.contains("${it}/kafka.yaml: no findings in 10 files; 1 in the baseline. The reports are in ${it}/target/kafka-k3s")
+  assert log.contains("${it}/kafka.yaml: no findings in 11 files; 1 in the baseline. The reports are in ${it}/target/kafka-k3s")
 }
 assert !new File(basedir, 'known.txt').exists()
 

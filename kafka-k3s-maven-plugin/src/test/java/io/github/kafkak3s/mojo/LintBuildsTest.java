@@ -39,10 +39,10 @@ class LintBuildsTest extends EmbeddedBuildCases {
   void failsUntilManifestsAreGenerated() throws Exception {
     mvn("kafka-k3s:lint")
         .failed()
-        .prints("kafka.yaml: error KK9018 stale-output: deploy is out of date with kafka.yaml: 12"
+        .prints("kafka.yaml: error KK9018 stale-output: deploy is out of date with kafka.yaml: 13"
             + " files differ")
         .prints("help: run mvn kafka-k3s:generate");
-    mvn("kafka-k3s:generate kafka-k3s:lint").passed().prints("kafka.yaml: no findings in 11 files");
+    mvn("kafka-k3s:generate kafka-k3s:lint").passed().prints("kafka.yaml: no findings in 12 files");
 
     for (String report : REPORTS) {
       assertFalse(read("target/kafka-k3s/" + report).isEmpty(), report);

@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: d74ec42501d6adeca6bc49b440307a281d6f37619c2b8eeecb102bd527d58a9f
+    kafka-k3s/jar-sha256: 234287789110c868b981a62bebb9193dc2686f9f2882eb00ea9e76e046271cca
 binaryData:
-  node-2-d74ec42501d6adec.jar: BASE64
+  node-2-234287789110c868.jar: BASE64

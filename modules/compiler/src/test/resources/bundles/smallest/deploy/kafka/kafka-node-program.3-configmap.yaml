@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 6b805e0a225d730a2bd8701136e6a708034a53d40e720b740086d32c23a19728
+    kafka-k3s/jar-sha256: 3d570c36a7af0a0df5636a083b68ed7dd2c1cb5eac8b67ca19621e41830e5a1f
 binaryData:
-  node-3-6b805e0a225d730a.jar: BASE64
+  node-3-3d570c36a7af0a0d.jar: BASE64

@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: a2fbf64da91a62faaaca0540bf143c2f5f39f47ed239974f74f8a8ab442d995a
+    kafka-k3s/jar-sha256: 5b37c4714dba0ada5b8304d3cc1e3606709265af2b9b3721212b324284f621fd
     kafka-k3s/program-version: "10"
 binaryData:
   node.jar: BASE64

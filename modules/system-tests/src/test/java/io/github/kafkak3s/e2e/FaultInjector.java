@@ -37,7 +37,7 @@ final class FaultInjector {
     // A broker shuts down only if the disks of other brokers respond.
     boolean allDisksHang = fault == Fault.HANG && step.nodes().containsAll(Lab.KAFKA_NODES);
     boolean isSmallClockStep = fault == Fault.CLOCK && step.otherArguments().matches("[-+]1m");
-Set<String> commands = new LinkedHashSet<>();
+    Set<String> commands = new LinkedHashSet<>();
     for (int node : step.nodes()) {
       String label = (fault.keyword() + " " + node + " " + step.otherArguments()).strip();
       commands.add(fault
@@ -47,7 +47,8 @@ Set<String> commands = new LinkedHashSet<>();
           .replace("$node", Integer.toString(node))
           .replace("$arguments", argumentsOf(fault, node, step.otherArguments())));
       active.add(new ActiveFaults.Active(fault, node, label, now));
-      history.append(new RestartsAllowed(now, node, allDisksHang || isSmallClockStep ? 0 : fault.restarts()));
+      history.append(
+          new RestartsAllowed(now, node, allDisksHang || isSmallClockStep ? 0 : fault.restarts()));
       if (fault.repairCommand().isEmpty()) {
         history.append(new Disturbance(now, now, label, false));
       }

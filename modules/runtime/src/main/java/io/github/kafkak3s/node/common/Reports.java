@@ -3,6 +3,7 @@ package io.github.kafkak3s.node.common;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ public final class Reports {
   private final NodeProperties node;
   private final List<Consumer<Map<String, Long>>> usage = new CopyOnWriteArrayList<>();
   private final Map<String, Supplier<Number>> gauges = new ConcurrentSkipListMap<>();
+  private final Map<String, Supplier<Set<String>>> partitionGauges = new ConcurrentSkipListMap<>();
   private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
 
   public Reports(NodeProperties node) {
@@ -35,6 +37,11 @@ public final class Reports {
     gauges.put(name, value);
   }
 
+  /** Adds the metric {@code kafka_node_<name>}, with the value 1 for each of some partitions. */
+  public void addPartitionGauge(String name, Supplier<Set<String>> partitions) {
+    partitionGauges.put(name, partitions);
+  }
+
   /** Publishes ASCII text on the {@link AgentPort}, which has no authentication. */
   public void addPage(String name, Supplier<String> text) {
     pages.put(name, text);
@@ -46,6 +53,10 @@ public final class Reports {
 
   public void forEachGauge(BiConsumer<String, Number> action) {
     gauges.forEach((name, value) -> action.accept(name, value.get()));
+  }
+
+  public void forEachPartitionGauge(BiConsumer<String, Set<String>> action) {
+    partitionGauges.forEach((name, partitions) -> action.accept(name, partitions.get()));
   }
 
   public Optional<String> findPage(String name) {

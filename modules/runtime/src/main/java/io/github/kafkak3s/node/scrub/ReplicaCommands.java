@@ -33,6 +33,8 @@ final class ReplicaCommands {
       "\n",
       "set -e",
       "call=$(mktemp -d \"$0.XXXXXX\")",
+      // The caller may be another user, such as root.
+      "chmod a+rwx \"$call\"",
       "echo \"$*\" >\"$call/next\" && mv \"$call/next\" \"$call/arguments\"",
       "until [ -f \"$call/exit\" ]; do sleep 1; done",
       "cat \"$call/output\"",

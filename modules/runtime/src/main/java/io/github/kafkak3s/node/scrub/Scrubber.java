@@ -47,7 +47,7 @@ public final class Scrubber {
     reports.addUsage(guard::report);
     reports.addUsage(repair::report);
     reports.addUsage(values -> values.put("scrub.completed", progress.completed()));
-    reports.addGauge("damaged_replicas", () -> damaged.byPartition().size());
+    reports.addPartitionGauge("damaged_replicas", () -> damaged.byPartition().keySet());
     reports.addGauge("scrub_age_seconds", () -> progress.ageSeconds(now()));
     reports.addPage(Verifications.PAGE, verifications::page);
 

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.node.scrub;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
 import io.github.kafkak3s.program.admin.Log;
@@ -20,13 +18,13 @@ import java.util.stream.Collectors;
 
 /**
  * Lets one agent have the replicas of several Kafka nodes verified. The agents' port has no
- * authentication, so it accepts no requests. Instead, each agent polls the pages of its peers,
- * which name partitions only by a hash. Thread-safe.
+ * authentication, so it accepts no requests. Instead, each agent polls the pages of its peers.
+ * Thread-safe.
  *
  * <pre>
- * request ID HASH     this agent's request; the hash can be "all"
- * state ID STATE      this agent's progress with a request
- * damage HASH DAMAGE  a damaged replica of this Kafka node
+ * request ID PARTITION     this agent's request, also for "all"
+ * state ID STATE           this agent's progress with a request
+ * damage PARTITION DAMAGE  a damaged replica of this Kafka node
  * </pre>
  */
 final class Verifications {
@@ -83,7 +81,7 @@ final class Verifications {
     StringBuilder page = new StringBuilder(requestLine + String.join("", states.values()));
     damaged
         .byPartition()
-        .forEach((name, damage) -> page.append("damage " + hash(name) + " " + damage + "\n"));
+        .forEach((name, damage) -> page.append("damage " + name + " " + damage + "\n"));
     return page.toString();
   }
 
@@ -112,7 +110,7 @@ final class Verifications {
       return State.FAILED;
     }
     try {
-      int count = verifier.verifyNow(name -> subject.equals(ALL) || subject.equals(hash(name)));
+      int count = verifier.verifyNow(name -> subject.equals(ALL) || subject.equals(name));
       damaged.removeObsolete();
       if (subject.equals(ALL)) {
         onAllVerified.run();
@@ -128,7 +126,7 @@ final class Verifications {
   synchronized Map<String, Result> request(Optional<String> partition, Collection<String> hosts)
       throws InterruptedException {
     String id = UUID.randomUUID().toString();
-    String subject = partition.map(Verifications::hash).orElse(ALL);
+    String subject = partition.orElse(ALL);
     requestLine = "request " + id + " " + subject + "\n";
     try {
       Map<String, Result> results = new TreeMap<>();
@@ -149,7 +147,7 @@ final class Verifications {
       State state = State.valueOf(progress.getOrDefault(id, State.RUNNING.name()));
       if (state != State.RUNNING) {
         Map<String, String> damage = entries(page, "damage");
-        damage.keySet().removeIf(hash -> !subject.equals(ALL) && !subject.equals(hash));
+        damage.keySet().removeIf(name -> !subject.equals(ALL) && !subject.equals(name));
         return new Result(
             state, damage.values().stream().map(Damage::parse).collect(Collectors.toList()));
       }
@@ -179,9 +177,5 @@ final class Verifications {
         .filter(words -> words.length == 3 && words[0].equals(type))
         .forEach(words -> entries.put(words[1], words[2]));
     return entries;
-  }
-
-  private static String hash(String partition) {
-    return UUID.nameUUIDFromBytes(partition.getBytes(UTF_8)).toString();
   }
 }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -82,6 +83,8 @@ public final class UsageReporter {
     reports.putUsage(current);
     StringBuilder gauges = new StringBuilder();
     reports.forEachGauge((name, value) -> gauges.append(gauge(name, value)));
+    reports.forEachPartitionGauge(
+        (name, partitions) -> gauges.append(partitionGauge(name, partitions)));
     return gauges
         + gauge("heap_used_bytes", latest.get("heap.used"))
         + gauge("heap_size_bytes", latest.get("heap.total"))
@@ -91,6 +94,13 @@ public final class UsageReporter {
         + secondsGauge("disk_sync_seconds", current.get("disk.syncMillis"))
         + secondsGauge(
             "producer_id_expiration_seconds", current.get("producerIds.expirationMillis"));
+  }
+
+  private static String partitionGauge(String name, Set<String> partitions) {
+    StringBuilder text = new StringBuilder("# TYPE kafka_node_" + name + " gauge\n");
+    partitions.forEach(
+        each -> text.append("kafka_node_" + name + "{partition=\"" + each + "\"} 1\n"));
+    return text.toString();
   }
 
   private static String secondsGauge(String name, Long millis) {

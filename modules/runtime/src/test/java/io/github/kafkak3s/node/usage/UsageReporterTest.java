@@ -48,6 +48,7 @@ class UsageReporterTest {
     NodeProperties node = new NodeProperties(config);
     Reports reports = new Reports(node);
     reports.addUsage(values -> values.put("disk.waitMillis", 1_500L));
+    reports.addPartitionGauge("damaged_replicas", () -> Set.of("orders-0"));
     UsageReporter usage = new UsageReporter(node, reports);
     System.gc();
     assertFalse(usage.measure().contains("producerIds"));
@@ -63,6 +64,7 @@ class UsageReporterTest {
       String body = response.get().body();
       assertTrue(body.contains("\nkafka_node_heap_used_bytes "), body);
       assertTrue(body.contains("\nkafka_node_disk_wait_seconds 1.5\n"), body);
+      assertTrue(body.contains("\nkafka_node_damaged_replicas{partition=\"orders-0\"} 1\n"), body);
       assertTrue(
           body.contains("\nkafka_node_disk_size_bytes " + Path.of(".").toFile().getTotalSpace()),
           body);

@@ -90,7 +90,7 @@ final class RandomSchedule {
   private void stepClock() {
     int node = pickNode(false);
     // The repair is a step back.
-lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "+10m")));
+    lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "+10m")));
     sleepUpTo(30);
     lines.addAll(List.of("await-writes", "status", "repair " + node));
   }
