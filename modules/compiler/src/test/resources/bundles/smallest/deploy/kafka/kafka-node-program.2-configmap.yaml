@@ -3,7 +3,7 @@
 # node.jar runs in Kafka's pods, with access to their disks. It can:
 # - decide whether a controller may format an empty disk, and repair its quorum state
 # - hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions
-# - verify the log files, and copy a damaged replica again on request
+# - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
 # - expire producer ids that threaten the heap
@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 234287789110c868b981a62bebb9193dc2686f9f2882eb00ea9e76e046271cca
+    kafka-k3s/jar-sha256: 21874e3c879f1811a0a46ea02b3ec46aa33bc6613efc1cc87ee21f3b955a805c
 binaryData:
-  node-2-234287789110c868.jar: BASE64
+  node-2-21874e3c879f1811.jar: BASE64

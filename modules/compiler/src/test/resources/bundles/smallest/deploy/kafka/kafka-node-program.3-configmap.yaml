@@ -3,7 +3,7 @@
 # node.jar runs in Kafka's pods, with access to their disks. It can:
 # - decide whether a controller may format an empty disk, and repair its quorum state
 # - hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions
-# - verify the log files, and copy a damaged replica again on request
+# - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
 # - expire producer ids that threaten the heap
@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 3d570c36a7af0a0df5636a083b68ed7dd2c1cb5eac8b67ca19621e41830e5a1f
+    kafka-k3s/jar-sha256: a98f26e5c8f36e03bca5a310368e93a5e6289d275ce4a687e21f05e6b0e02076
 binaryData:
-  node-3-3d570c36a7af0a0d.jar: BASE64
+  node-3-a98f26e5c8f36e03.jar: BASE64

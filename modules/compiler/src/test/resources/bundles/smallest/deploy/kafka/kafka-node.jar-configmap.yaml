@@ -2,7 +2,7 @@
 # node.jar runs in Kafka's pods, with access to their disks. It can:
 # - decide whether a controller may format an empty disk, and repair its quorum state
 # - hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions
-# - verify the log files, and copy a damaged replica again on request
+# - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
 # - expire producer ids that threaten the heap
@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 5b37c4714dba0ada5b8304d3cc1e3606709265af2b9b3721212b324284f621fd
+    kafka-k3s/jar-sha256: c1e412e752947e7d465ad95928d27936e2744c883c9558e55ad1167c1b48bb00
     kafka-k3s/program-version: "10"
 binaryData:
   node.jar: BASE64

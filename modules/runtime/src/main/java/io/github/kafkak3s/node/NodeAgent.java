@@ -138,7 +138,7 @@ public final class NodeAgent {
   private void scrubAndHoldBackDamagedDisk() throws ReflectiveOperationException {
     DamageGuard guard = Scrubber.start(context);
     startChecks.add(guard::awaitIntactSnapshot);
-    BrokerStartHook.runBeforeRegistration(guard::awaitIntactTimeIndexes);
+    BrokerStartHook.runBeforeRegistration(guard::ensureIntactTimeIndexes);
   }
 
   private void electLeadersAndHoldBackShortLogs() throws IOException, ReflectiveOperationException {

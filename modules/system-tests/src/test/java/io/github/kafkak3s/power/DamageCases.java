@@ -135,10 +135,9 @@ final class DamageCases {
     Path index = replica("kafka-1", "dated-0").resolve(FIRST_SEGMENT.replace(".log", ".timeindex"));
     Files.write(index, new byte[(int) Files.size(index)]);
 
-    cluster.boot("kafka-1");
-    cluster.node("kafka-1").awaitLog("Kafka waits until dated-0 is repaired");
-    run(0, "kafka-1", "repair dated-0");
     bootAll();
+    assertContainsAll(cluster.node("kafka-1").log(), "Rebuilt the time index of dated-0");
+    run(0, "kafka-1", "verify dated-0");
     assertEquals(original, batches("kafka-1", "dated-0"));
   }
 

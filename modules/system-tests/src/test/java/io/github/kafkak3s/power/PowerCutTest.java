@@ -12,6 +12,7 @@ class PowerCutTest {
       DamageCases damage = new DamageCases(cluster);
       damage.repairsDamagedLeaderAndCopiedGap();
       damage.lastLeaderHasDamagedSegment();
+      damage.zeroedTimeIndexExpiresNothing();
 
       // The guard needs no help from the other brokers, which the runbook relies on.
       cluster.removeAgents("kafka-0", "kafka-1");

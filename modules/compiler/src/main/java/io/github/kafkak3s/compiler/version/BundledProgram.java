@@ -27,7 +27,7 @@ public enum BundledProgram {
       "runs in Kafka's pods, with access to their disks",
       "decide whether a controller may format an empty disk, and repair its quorum state",
       "hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions",
-      "verify the log files, and copy a damaged replica again on request",
+      "verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request",
       "probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong",
       "shut down a broker whose disk hangs, and halt a JVM that is out of heap",
       "expire producer ids that threaten the heap",

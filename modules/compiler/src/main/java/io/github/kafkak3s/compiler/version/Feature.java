@@ -138,6 +138,11 @@ public enum Feature {
       .protects(Concern.RECORDS)
       .effect("After an outage, a replica does not lead if another replica has more records.")
       .fixes("After a power cut, one damaged or old disk can erase records on all replicas.")),
+  TIME_INDEX_CHECK(pods(Level.PARTIAL_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect("A starting broker rebuilds a zeroed time index.")
+      .fixes(
+          "A power cut can zero a time index, after which retention deletes its segment early.")),
   DISK_LINEAGE(
       pods(Level.PARTIAL_FAILURES)
           .effect("A disk from another installation of the cluster does not join.")

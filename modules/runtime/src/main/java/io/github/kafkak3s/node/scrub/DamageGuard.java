@@ -39,18 +39,35 @@ public final class DamageGuard {
     awaitRepairs();
   }
 
-  /** Returns once no time index would expire records. Call it before the broker loads its logs. */
-  public synchronized void awaitIntactTimeIndexes() throws InterruptedException {
+  /**
+   * Rebuilds the time indexes that would expire records, and blocks if that fails. Call it before
+   * the broker loads its logs.
+   *
+   * <p>This repair cannot wait for a person, because a plain power cut can zero such an index on
+   * every broker. If a topic syncs each append, Kafka skips the sync after a roll, which adds the
+   * last entry. Rebuilding changes no record.
+   */
+  public synchronized void ensureIntactTimeIndexes() throws InterruptedException {
     OffsetCheckpoint.RECOVERY_POINT.read(logDirectories).forEach((replica, recoveryPoint) -> {
       try {
-        findDamagedIndexes(replica, recoveryPoint).keySet().stream()
-            .findFirst()
-            .ifPresent(offset -> block(replica, new Damage(Damage.Kind.TIME_INDEX, offset)));
+        findDamagedIndexes(replica, recoveryPoint)
+            .forEach((offset, index) -> rebuildOrBlock(replica, offset, index));
       } catch (IOException e) {
         // The replica has been deleted, or Kafka will take its log directory offline.
       }
     });
     awaitRepairs();
+  }
+
+  private void rebuildOrBlock(Path replica, long offset, TimeIndex index) {
+    String name = "the time index of " + replica.getFileName() + " at offset " + offset;
+    try {
+      index.rebuild();
+      System.out.println("Rebuilt " + name + ", which would have expired its segment early.");
+    } catch (IOException e) {
+      System.out.println("Cannot rebuild " + name + ": " + e);
+      block(replica, new Damage(Damage.Kind.TIME_INDEX, offset));
+    }
   }
 
   /** Skips the segments whose indexes Kafka rebuilds after a crash. Those normally end in zeros. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node.scrub;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
@@ -46,7 +48,7 @@ class DamageGuardTest {
   private FutureTask<Boolean> start() {
     FutureTask<Boolean> start = new FutureTask<>(() -> {
       guard.awaitIntactSnapshot();
-      guard.awaitIntactTimeIndexes();
+      guard.ensureIntactTimeIndexes();
       return true;
     });
     new Thread(start).start();
@@ -69,19 +71,35 @@ class DamageGuardTest {
     Files.write(orders.file(2, ".timeindex"), new byte[120]);
     Files.write(orders.file(4, ".timeindex"), new byte[120]);
     assertTrue(start().get());
+    assertEquals(120, Files.size(orders.file(2, ".timeindex")));
+  }
+
+  /** A power cut leaves zeros in place of the last entry, or of the preallocated rest. */
+  @ParameterizedTest
+  @CsvSource({"0, 12, false", "0, 1200, false", "4, 12, true"})
+  void rebuildsZeroedIndexThatKafkaWouldTrust(long segment, int size, boolean wasShutDown)
+      throws Exception {
+    if (wasShutDown) {
+      Files.createFile(disk.resolve(".kafka_cleanshutdown"));
+    }
+    Path index = orders.file(segment, ".timeindex");
+    byte[] original = Files.readAllBytes(index);
+    Files.write(index, new byte[size]);
+
+    assertTrue(start().get());
+    assertArrayEquals(original, Files.readAllBytes(index));
   }
 
   @Test
-  void holdsBackZeroedIndexOfSyncedSegment() throws Exception {
+  void holdsBackIndexThatCannotBeWritten() throws Exception {
     Files.write(orders.file(0, ".timeindex"), new byte[12]);
-    assertStartsOnlyAfterRepairOf("orders-0");
-  }
+    Path obstacle = Files.createDirectory(orders.directory().resolve("timeindex.next"));
+    FutureTask<Boolean> start = start();
+    Polling.until("the start is blocked", () -> guard.isBlockedBy("orders-0"));
 
-  @Test
-  void holdsBackZeroedIndexOfActiveSegmentAfterCleanShutdown() throws Exception {
-    Files.createFile(disk.resolve(".kafka_cleanshutdown"));
-    Files.write(orders.file(4, ".timeindex"), new byte[12]);
-    assertStartsOnlyAfterRepairOf("orders-0");
+    Files.delete(obstacle);
+    guard.repair("orders-0");
+    assertTrue(start.get());
   }
 
   @Test
