@@ -103,7 +103,7 @@ class RuntimeJarsTest {
 
   /**
    * Compiles the sources of {@code node.jar} against each Kafka release, because they use Kafka
-   * internals, which can move between releases.
+   * internals, which can move between releases. The server classes of Kafka 4 need Java 17.
    */
   @Tag("slow")
   @ParameterizedTest
@@ -114,7 +114,7 @@ class RuntimeJarsTest {
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments = new ArrayList<>(
-        List.of("--release", "11", "-proc:none", "-cp", classPath, "-d", output.toString()));
+        List.of("--release", "17", "-proc:none", "-cp", classPath, "-d", output.toString()));
     Path root = CaseFiles.repositoryRoot().resolve("modules/runtime/src/main/java");
     arguments.addAll(List.of("-sourcepath", root.toString()));
     try (Stream<Path> sources = Files.walk(root.resolve("io/github/kafkak3s/node"))) {
