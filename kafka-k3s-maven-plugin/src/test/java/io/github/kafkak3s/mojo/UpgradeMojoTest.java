@@ -77,6 +77,17 @@ class UpgradeMojoTest extends GitProjectCases {
   }
 
   @Test
+  void warnsThatDefaults12CanLoseRecords() throws Exception {
+    copyReleasedCase("partial-failures");
+
+    run(check);
+
+    for (String bug : List.of("damaged or old disk", "zero a time index", "clock is far ahead")) {
+      verify(check.getLog()).warn(contains(bug));
+    }
+  }
+
+  @Test
   void dryRunPrintsTheStepsAndLimitationsOfAnOldBundle() throws Exception {
     Map<String, String> released = copyReleasedCase("drill");
     MojoExtension.setVariableValueToObject(upgrade, "upgradeDryRun", true);

@@ -98,6 +98,9 @@ public record OutdatedParts(Cluster cluster) {
         cluster.has(Feature.NEW_DISK_GUARD) && cluster.brokers().size() > 1;
       case POSTPONED_DURABILITY ->
         needs(Feature.ELECTION_EVIDENCE) && !cluster.has(Feature.ELECTION_EVIDENCE);
+      case TIME_INDEX_CHECK ->
+        cluster.brokers().stream()
+            .anyMatch(node -> "1".equals(node.options().get("log.flush.interval.messages")));
       case BOUNDED_EARLY_SEGMENTS -> cluster.has(Feature.PRODUCER_ID_LIMIT);
       case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
       case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
