@@ -44,8 +44,12 @@ final class CommittedFuzzTarget {
       bundles.addAll(change.compileBeforeChange());
       bundles.addAll(change.compileAfterChange());
     }
+    // Most bundles have the same jars, whose copies would fill the heap.
     mutator = new ManifestMutator(
-        bundles.stream().flatMap(bundle -> bundle.files().values().stream()).toList(),
+        bundles.stream()
+            .flatMap(bundle -> bundle.files().values().stream())
+            .distinct()
+            .toList(),
         List.of("KK9001", "KK9002"));
   }
 
