@@ -123,3 +123,6 @@ YAML
 }
 
 [ "$(id -u)" = 0 ] || fail 'this script must run as root'
+
+# Deletes a cgroup and its children, unless they have processes.
+delete_cgroups() { find /sys/fs/cgroup/*/"${1:?}" -depth -type d -exec rmdir {} + 2>/dev/null || true; }
