@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 21874e3c879f1811a0a46ea02b3ec46aa33bc6613efc1cc87ee21f3b955a805c
+    kafka-k3s/jar-sha256: f58a18dbedd3ffad1f48661d3ae7eeaedeaf2b0e597bc437ed8f995509565a81
 binaryData:
-  node-2-21874e3c879f1811.jar: BASE64
+  node-2-f58a18dbedd3ffad.jar: BASE64

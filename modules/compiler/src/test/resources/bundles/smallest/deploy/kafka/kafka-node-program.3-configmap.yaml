@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: a98f26e5c8f36e03bca5a310368e93a5e6289d275ce4a687e21f05e6b0e02076
+    kafka-k3s/jar-sha256: 7caac2ea9a636098ff4c73c303625058084660d5207dbd9b70048920cce1ade5
 binaryData:
-  node-3-a98f26e5c8f36e03.jar: BASE64
+  node-3-7caac2ea9a636098.jar: BASE64

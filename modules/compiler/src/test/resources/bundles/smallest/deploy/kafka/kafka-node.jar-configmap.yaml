@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: c1e412e752947e7d465ad95928d27936e2744c883c9558e55ad1167c1b48bb00
+    kafka-k3s/jar-sha256: df52b373bec2fc75cadb2e0be40771cb77b825207a29cf903453b2681d44a79b
     kafka-k3s/program-version: "10"
 binaryData:
   node.jar: BASE64

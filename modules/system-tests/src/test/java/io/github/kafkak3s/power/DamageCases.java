@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.node.common.LogFiles;
+import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -107,6 +108,22 @@ final class DamageCases {
         List.copyOf(cluster.client().partitions("holed").get(0).replicas()));
   }
 
+  /** The pod of a repair has been killed after it removed a replica. */
+  void interruptedRepairRestoresReplicas() throws Exception {
+    cluster.administer("create halted 0,1,2", "produce halted 5 10", "move halted 1,2");
+    String metadata =
+        Files.readString(replica("kafka-1", "halted-0").resolve("partition.metadata"));
+    String topicId = metadata.substring(metadata.lastIndexOf(' ')).strip();
+    Path saved = cluster.logDirectories("kafka-1").get(0).resolve("assignment-before-repair");
+    SyncedFiles.write(saved, "halted-0 " + topicId + " 0,1,2");
+
+    Polling.until("the agent has restored the assignment", () -> !Files.exists(saved));
+    Polling.until(
+        () -> cluster.client().partitions("halted").get(0),
+        each -> each.inSync().size() == 3);
+    assertEquals(5, batches("kafka-0", "halted-0").size());
+  }
+
   /** The damaged file is the last place that has the records. */
   void refusesRepairFromReplicaThatCopiedGap() throws Exception {
     createWithClosedSegment("last", "0");
@@ -128,16 +145,26 @@ final class DamageCases {
     assertEquals(CONTROLLER + ": intact\n", run(0, CONTROLLER, "verify"));
   }
 
+  /**
+   * The same restart finds a replica without its topic id, as after a cut during its creation.
+   * Kafka replaces that stray log, and the agent must see the new one.
+   */
   void zeroedTimeIndexExpiresNothing() throws Exception {
+    cluster.administer("create stray 0,1");
     createWithClosedSegment("dated", "1");
     List<ByteBuffer> original = batches("kafka-1", "dated-0");
     cluster.cutPower("kafka-1");
     Path index = replica("kafka-1", "dated-0").resolve(FIRST_SEGMENT.replace(".log", ".timeindex"));
     Files.write(index, new byte[(int) Files.size(index)]);
+    Files.delete(replica("kafka-1", "stray-0").resolve("partition.metadata"));
 
     bootAll();
     assertContainsAll(cluster.node("kafka-1").log(), "Rebuilt the time index of dated-0");
-    run(0, "kafka-1", "verify dated-0");
+    // The agent notices the start of its broker within seconds.
+    Polling.until(
+        () -> cluster.runReplicasScript("kafka-1", "verify dated-0"),
+        result -> result.exitCode() == 0);
+    assertContainsAll(run(0, "kafka-1", "verify stray-0"), "kafka-1: intact");
     assertEquals(original, batches("kafka-1", "dated-0"));
   }
 

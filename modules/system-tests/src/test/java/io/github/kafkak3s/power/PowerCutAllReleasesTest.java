@@ -57,15 +57,24 @@ class PowerCutAllReleasesTest {
   }
 
   @Reproduces({})
+  void damagedSegmentOrIndexErasesNothing(String release) throws Exception {
+    try (PoweredCluster cluster = PoweredCluster.start(release, PowerCutCases.DEDICATED)) {
+      DamageCases cases = new DamageCases(cluster);
+      cases.interruptedRepairRestoresReplicas();
+      cases.lastLeaderHasDamagedSegment();
+      cases.zeroedTimeIndexExpiresNothing();
+    }
+  }
+
+  @Reproduces({})
   void damagedDisksEraseNothing(String release) throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start(release, PowerCutCases.DEDICATED)) {
       DamageCases cases = new DamageCases(cluster.setAgentProperty("electionGraceSeconds=20"));
       cases.soundReplicasRaiseNoAlarm();
-      cases.lastLeaderHasDamagedSegment();
       cases.repairsDamagedLeaderAndCopiedGap();
       cases.lastLeaderHasOldDisk();
       cases.shortenedReplicaLosesItsEvidence();
-      cases.zeroedTimeIndexExpiresNothing();
+
       cases.refusesRepairFromReplicaThatCopiedGap();
       cases.diskOfEarlierInstallationDoesNotJoin();
     }

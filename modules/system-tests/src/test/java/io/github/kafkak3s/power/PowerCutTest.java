@@ -11,6 +11,7 @@ class PowerCutTest {
     try (PoweredCluster cluster = PoweredCluster.start("4.3.1", PowerCutCases.DEDICATED)) {
       DamageCases damage = new DamageCases(cluster);
       damage.repairsDamagedLeaderAndCopiedGap();
+      damage.interruptedRepairRestoresReplicas();
       damage.lastLeaderHasDamagedSegment();
       damage.zeroedTimeIndexExpiresNothing();
 

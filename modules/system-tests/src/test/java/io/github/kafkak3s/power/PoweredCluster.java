@@ -44,6 +44,7 @@ final class PoweredCluster implements AutoCloseable {
   private final GeneratedCluster cluster;
   private final Random random = new Random(1);
   private final List<String> withoutAgent = new ArrayList<>();
+
   private String agentProperties = "";
   private int acknowledged;
   private int groups;
@@ -91,6 +92,10 @@ final class PoweredCluster implements AutoCloseable {
     withoutAgent.addAll(List.of(pods));
   }
 
+  void restoreAgents() {
+    withoutAgent.clear();
+  }
+
   /** Makes the pods that start from now on elect leaders without first waiting for Kafka. */
   PoweredCluster skipGracePeriod() {
     return setAgentProperty("electionGraceSeconds=0");
@@ -102,12 +107,11 @@ final class PoweredCluster implements AutoCloseable {
     return this;
   }
 
-  /** Runs {@link AdminCommands} beside the dedicated controller, and returns their output. */
+  /** Runs {@link AdminCommands} in a child JVM, and returns their output. */
   String administer(String... commands) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(AdminCommands.class.getName()));
     arguments.addAll(List.of(commands));
-    BareNode.ProcessResult result =
-        node(PowerCutCases.CONTROLLER).runMainClass("-Xmx96m", Map.of(), arguments);
+    BareNode.ProcessResult result = node("kafka-0").runMainClass("-Xmx96m", Map.of(), arguments);
     assertEquals(0, result.exitCode(), result::toString);
     return result.output();
   }

@@ -2,16 +2,13 @@ package io.github.kafkak3s.node.clock;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.BackgroundTask;
+import io.github.kafkak3s.node.common.KafkaGauges;
+import io.github.kafkak3s.node.common.LogFiles;
 import io.github.kafkak3s.node.readiness.ReadinessStatus;
-import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
-import javax.management.JMException;
-import javax.management.ObjectName;
 
 /**
  * Halts a broker whose clock is far ahead, before retention deletes its records, and restarts Kafka
@@ -59,14 +56,16 @@ public final class ClockGuard {
 
   /** A running Kafka node appends to its metadata log twice a second. */
   static ClockReading lastRun(Path logDirectory, ClockReading now) {
-    File[] files = logDirectory.resolve("__cluster_metadata-0").toFile().listFiles();
-    long lastWrite = Stream.ofNullable(files)
-        .flatMap(Stream::of)
-        .filter(file -> file.getName().endsWith(".log"))
-        .mapToLong(File::lastModified)
-        .max()
-        .orElse(now.wallMillis);
-    return new ClockReading(Math.min(lastWrite, now.wallMillis), now.monotonicMillis);
+    try {
+      long lastWrite =
+          LogFiles.segments(logDirectory.resolve(LogFiles.METADATA_PARTITION)).values().stream()
+              .mapToLong(segment -> segment.toFile().lastModified())
+              .max()
+              .orElse(now.wallMillis);
+      return new ClockReading(Math.min(lastWrite, now.wallMillis), now.monotonicMillis);
+    } catch (IOException hasNeverRun) {
+      return now;
+    }
   }
 
   /** Starts the watch, and blocks while this clock is known to be far ahead. */
@@ -87,20 +86,10 @@ public final class ClockGuard {
 
   /** Runs in its own thread, because neither the watch nor the page may wait for a disk. */
   private long readState() throws IOException {
-    leadsQuorum = isQuorumLeader();
+    leadsQuorum = KafkaGauges.isQuorumLeader();
     String status = Files.readString(context.directory().resolve("readiness"));
     isReady = status.strip().equals(ReadinessStatus.READY);
     return STATE_PAUSE_MILLIS;
-  }
-
-  private static boolean isQuorumLeader() {
-    try {
-      ObjectName raft = new ObjectName("kafka.server:type=raft-metrics");
-      return "leader"
-          .equals(ManagementFactory.getPlatformMBeanServer().getAttribute(raft, "current-state"));
-    } catch (JMException notRunning) {
-      return false;
-    }
   }
 
   private long tick() throws IOException, InterruptedException {

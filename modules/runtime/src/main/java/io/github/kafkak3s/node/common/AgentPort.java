@@ -35,24 +35,31 @@ public final class AgentPort {
    */
   public static Optional<String> fetch(String host, String page) throws IOException {
     int port = number().orElseThrow(() -> new IOException("The agents have no port"));
-    URLConnection connection = URI.create("http://" + host + ":" + port + "/" + page)
+    String text = get(host, port, page, TIMEOUT_MILLIS);
+    if (!text.startsWith(page + " ")) {
+      return Optional.empty();
+    }
+    String header = header(host, page);
+    if (!text.startsWith(header)) {
+      throw new IOException("Another pod has the address of " + host);
+    }
+    return Optional.of(text.substring(header.length()));
+  }
+
+  /** Returns an agent's whole response. The empty path has the metrics. */
+  public static String get(String host, int port, String path, int timeoutMillis)
+      throws IOException {
+    URLConnection connection = URI.create("http://" + host + ":" + port + "/" + path)
         .toURL()
         .openConnection(Proxy.NO_PROXY);
-    connection.setConnectTimeout(TIMEOUT_MILLIS);
-    connection.setReadTimeout(TIMEOUT_MILLIS);
+    connection.setConnectTimeout(timeoutMillis);
+    connection.setReadTimeout(timeoutMillis);
     try (InputStream body = connection.getInputStream()) {
       String text = new String(body.readNBytes(MAX_PAGE_BYTES), StandardCharsets.US_ASCII);
       if (text.length() != connection.getContentLength()) {
         throw new IOException("The response of " + host + " is incomplete");
       }
-      if (!text.startsWith(page + " ")) {
-        return Optional.empty();
-      }
-      String header = header(host, page);
-      if (!text.startsWith(header)) {
-        throw new IOException("Another pod has the address of " + host);
-      }
-      return Optional.of(text.substring(header.length()));
+      return text;
     }
   }
 

@@ -3,7 +3,6 @@ package io.github.kafkak3s.node.common;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +46,22 @@ public final class KafkaGauges {
         .orElse(-1L);
   }
 
+  public static Optional<Long> partitionsUnderMinIsr() {
+    return readNumber("kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount", "Value");
+  }
+
+  public static boolean isQuorumLeader() {
+    return read("kafka.server:type=raft-metrics", "current-state").equals(Optional.of("leader"));
+  }
+
   private static Optional<Long> readNumber(String bean, String attribute) {
+    return read(bean, attribute).map(value -> ((Number) value).longValue());
+  }
+
+  private static Optional<Object> read(String bean, String attribute) {
     try {
       MBeanServer server = ManagementFactory.getPlatformMBeanServer();
-      Number value = (Number) server.getAttribute(new ObjectName(bean), attribute);
-      return Optional.of(value.longValue());
+      return Optional.ofNullable(server.getAttribute(new ObjectName(bean), attribute));
     } catch (JMException e) {
       return Optional.empty();
     }
@@ -80,16 +90,14 @@ public final class KafkaGauges {
     return target.getClass().getMethod(getter).invoke(target);
   }
 
-  /** Returns the objects of a class to which the gauges with the given name refer. */
-  public static List<Object> findOwners(String gauge, String simpleClassName)
-      throws ReflectiveOperationException {
-    List<Object> owners = new ArrayList<>();
+  /** Returns the {@code BrokerServer}, which one of its gauges refers to. */
+  public static Optional<Object> findBrokerServer() throws ReflectiveOperationException {
     for (Map.Entry<?, ?> metric : ((Map<?, ?>) call(registry(), "allMetrics")).entrySet()) {
-      if (call(metric.getKey(), "getName").equals(gauge)) {
-        findOwner(metric.getValue(), "." + simpleClassName, MAX_DEPTH).ifPresent(owners::add);
+      if (call(metric.getKey(), "getName").equals("BrokerState")) {
+        return findOwner(metric.getValue(), ".BrokerServer", MAX_DEPTH);
       }
     }
-    return owners;
+    return Optional.empty();
   }
 
   private static Optional<Object> findOwner(Object object, String classSuffix, int depth)

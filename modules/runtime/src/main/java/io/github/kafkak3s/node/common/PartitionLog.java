@@ -9,15 +9,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * The {@code UnifiedLog} of a partition in this JVM, reached by reflection through one of its
- * gauges. Kafka has no metric of a topic's producer ids, and a DescribeProducers request would copy
- * every id into a heap that may be almost full.
+ * The {@code UnifiedLog} of a partition in this JVM, reached by reflection. Kafka has no metric of
+ * a topic's producer ids, and a DescribeProducers request would copy every id into a heap that may
+ * be almost full.
  */
 public final class PartitionLog {
 
@@ -30,11 +31,31 @@ public final class PartitionLog {
   /** Returns the logs of this broker. */
   public static Map<String, List<PartitionLog>> byTopic() throws ReflectiveOperationException {
     Map<String, List<PartitionLog>> logs = new HashMap<>();
-    for (Object each : KafkaGauges.findOwners("LogEndOffset", "UnifiedLog")) {
+    for (Object each : allLogs()) {
       PartitionLog log = new PartitionLog(each);
       logs.computeIfAbsent(log.id().topic(), key -> new ArrayList<>()).add(log);
     }
     return logs;
+  }
+
+  /**
+   * Queries the {@code LogManager}. The logs' own gauges would be incomplete, because a stray log
+   * keeps the gauges of its partition when a new log takes its place.
+   */
+  private static Iterable<?> allLogs() throws ReflectiveOperationException {
+    Optional<Object> server = KafkaGauges.findBrokerServer();
+    Object manager = server.isPresent() ? call(server.get(), "logManager") : null;
+    if (manager == null) {
+      return List.of();
+    }
+    Object logs = call(manager, "allLogs");
+    if (logs instanceof Iterable) {
+      return (Iterable<?>) logs;
+    }
+    // Before Kafka 4.4, the class is written in Scala.
+    return (Iterable<?>) Class.forName("scala.collection.JavaConverters")
+        .getMethod("asJavaIterable", Class.forName("scala.collection.Iterable"))
+        .invoke(null, logs);
   }
 
   /** Returns the logs of this broker that are {@linkplain #isCurrent current}. */

@@ -1,19 +1,15 @@
 package io.github.kafkak3s.node.disk;
 
+import io.github.kafkak3s.node.common.AgentPort;
 import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -137,16 +133,9 @@ public final class DiskWatchdog {
 
   static boolean hasRespondingDisks(String host, int port) {
     try {
-      URLConnection connection =
-          URI.create("http://" + host + ":" + port + "/").toURL().openConnection(Proxy.NO_PROXY);
-      connection.setConnectTimeout(TIMEOUT_MILLIS);
-      connection.setReadTimeout(TIMEOUT_MILLIS);
-      try (InputStream body = connection.getInputStream()) {
-        Matcher wait =
-            WAIT_METRIC.matcher(new String(body.readAllBytes(), StandardCharsets.US_ASCII));
-        return wait.find()
-            && Double.parseDouble(wait.group(1)) * 1_000 < HungDiskDetector.STALL_MILLIS;
-      }
+      Matcher wait = WAIT_METRIC.matcher(AgentPort.get(host, port, "", TIMEOUT_MILLIS));
+      return wait.find()
+          && Double.parseDouble(wait.group(1)) * 1_000 < HungDiskDetector.STALL_MILLIS;
     } catch (IOException e) {
       return false;
     }

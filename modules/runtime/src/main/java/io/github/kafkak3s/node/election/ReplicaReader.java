@@ -185,6 +185,11 @@ public final class ReplicaReader implements AutoCloseable {
     }
   }
 
+  /** Returns whether the broker has not responded to a request. */
+  public boolean hasFailed() {
+    return failure != null;
+  }
+
   private void checkConnection() throws IOException {
     if (failure != null) {
       throw failure;

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.node.network;
 
+import io.github.kafkak3s.node.common.HostAndPort;
+import io.github.kafkak3s.node.peers.PeerAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,8 +46,7 @@ final class LinkProbe {
     } catch (UnknownHostException e) {
       return State.UNRESOLVED;
     }
-    // The hosts file has this address for a pod that DNS does not know.
-    if (address.getHostAddress().equals("255.255.255.255")) {
+    if (PeerAddresses.NO_ADDRESS.contains(address.getHostAddress())) {
       return State.UNRESOLVED;
     }
     long openPorts = kafkaPorts.stream().filter(port -> opens(address, port)).count();
@@ -61,14 +62,8 @@ final class LinkProbe {
     return openPorts == kafkaPorts.size() ? State.OK : State.PORT_CLOSED;
   }
 
-  /** The peer's kernel completes the handshake, however busy its JVM is. */
   private boolean opens(InetAddress address, int port) {
-    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(address, port), timeoutMillis);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    return HostAndPort.isOpen(address.getHostAddress(), port, timeoutMillis);
   }
 
   /** The agents of all releases answer only after they have read all headers. */

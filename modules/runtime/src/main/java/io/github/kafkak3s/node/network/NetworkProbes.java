@@ -4,16 +4,14 @@ import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
 import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.HostAndPort;
+import io.github.kafkak3s.node.common.KafkaGauges;
 import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.network.LinkProbe.State;
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import javax.management.JMException;
-import javax.management.ObjectName;
 
 /**
  * Measures the pod network from this Kafka node to each peer. It only reports, because a node that
@@ -44,7 +42,8 @@ public final class NetworkProbes {
     reports.addPage(LinkProbe.PAGE, () -> "");
     reports.addUsage(probes::report);
     reports.addGauge("unreachable_peers", probes::countUnreachablePeers);
-    reports.addGauge("under_min_isr_partitions", NetworkProbes::countPartitionsUnderMinIsr);
+    reports.addGauge(
+        "under_min_isr_partitions", () -> KafkaGauges.partitionsUnderMinIsr().orElse(null));
     BackgroundTask.repeat("network-probes", PAUSE_MILLIS, () -> {
       Map<String, List<Integer>> ports = context.addresses().stream()
           .collect(Collectors.groupingBy(
@@ -79,17 +78,5 @@ public final class NetworkProbes {
     return states.values().stream()
         .filter(state -> state == State.UNREACHABLE || state == State.LARGE_PACKETS_LOST)
         .count();
-  }
-
-  /** Returns null unless a broker is running. */
-  private static Number countPartitionsUnderMinIsr() {
-    try {
-      return (Number) ManagementFactory.getPlatformMBeanServer()
-          .getAttribute(
-              new ObjectName("kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount"),
-              "Value");
-    } catch (JMException e) {
-      return null;
-    }
   }
 }

@@ -30,7 +30,7 @@ public final class PeerAddresses {
    * The entry of a peer that has no address. Linux rejects a TCP connection to the broadcast
    * address at once. Without an entry, Kafka would query DNS and could block.
    */
-  static final List<String> NO_ADDRESS = List.of("255.255.255.255");
+  public static final List<String> NO_ADDRESS = List.of("255.255.255.255");
 
   /** The number of runs without any answer after which DNS counts as down. */
   private static final int SILENT_RUNS_BEFORE_LOGGING = 5;

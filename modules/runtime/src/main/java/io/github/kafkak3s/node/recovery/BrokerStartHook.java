@@ -53,8 +53,7 @@ public final class BrokerStartHook {
 
   /** Returns the {@code BrokerServer}. Call it before the registration or later. */
   static Object findServer() throws ReflectiveOperationException {
-    return KafkaGauges.findOwners("BrokerState", "BrokerServer").stream()
-        .findFirst()
+    return KafkaGauges.findBrokerServer()
         .orElseThrow(() -> new ClassNotFoundException("No metric refers to the BrokerServer"));
   }
 

@@ -3,9 +3,6 @@ package io.github.kafkak3s.node.recovery;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.election.LeadershipRule;
 import io.github.kafkak3s.node.election.ReplicaLog;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,13 +65,6 @@ final class OtherBrokers {
   }
 
   private static boolean isOpen(String address) {
-    try (Socket socket = new Socket()) {
-      socket.connect(
-          new InetSocketAddress(HostAndPort.host(address), HostAndPort.port(address)),
-          CONNECT_MILLIS);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    return HostAndPort.isOpen(HostAndPort.host(address), HostAndPort.port(address), CONNECT_MILLIS);
   }
 }

@@ -10,4 +10,8 @@ final class CommandException extends IOException {
   CommandException(String message) {
     super(message);
   }
+
+  static CommandException noRunningBroker(String pod) {
+    return new CommandException(pod + " has no running broker. Run the command in another pod.");
+  }
 }

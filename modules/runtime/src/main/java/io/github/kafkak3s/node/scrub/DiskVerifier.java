@@ -88,7 +88,14 @@ final class DiskVerifier {
     Optional<Damage> found;
     try (ReplicaGaps gaps = new ReplicaGaps(context, log, known)) {
       found = new LogVerifier(directory, log.highWatermark(), gaps, pace)
-          .findDamage(fromOffset, progress);
+          .findDamage(fromOffset, offset -> {
+            if (gaps.isComplete()) {
+              progress.accept(offset);
+            }
+          });
+      if (found.isEmpty() && !gaps.isComplete()) {
+        throw new IOException("A broker did not respond to the comparison of a gap in " + log.id());
+      }
     } catch (NoSuchFileException deleted) {
       return;
     }

@@ -29,14 +29,23 @@ final class ReplicaCommands {
 
   static final long PAUSE_MILLIS = 1_000;
 
-  private static final String SCRIPT = String.join(
+  static final String SCRIPT = String.join(
       "\n",
       "set -e",
       "call=$(mktemp -d \"$0.XXXXXX\")",
       // The caller may be another user, such as root.
       "chmod a+rwx \"$call\"",
       "echo \"$*\" >\"$call/next\" && mv \"$call/next\" \"$call/arguments\"",
-      "until [ -f \"$call/exit\" ]; do sleep 1; done",
+      "seconds=0",
+      "until [ -f \"$call/exit\" ]; do",
+      "  sleep 1",
+      "  seconds=$((seconds + 1))",
+      "  if [ $seconds = 60 ] && rm \"$call/arguments\" 2>/dev/null; then",
+      "    rm -r \"$call\"",
+      "    echo 'The command was not started, because the agent is busy or does not respond. Repeat it later.'",
+      "    exit 1",
+      "  fi",
+      "done",
       "cat \"$call/output\"",
       "code=$(cat \"$call/exit\")",
       "rm -r \"$call\"",
@@ -77,6 +86,7 @@ final class ReplicaCommands {
 
   private void answer(Path call) throws IOException, InterruptedException {
     String arguments = Files.readString(call.resolve("arguments"), StandardCharsets.ISO_8859_1);
+    // This fails if the script has just withdrawn the command.
     Files.delete(call.resolve("arguments"));
     String output;
     int exitCode = 1;
@@ -119,6 +129,9 @@ final class ReplicaCommands {
     boolean isBroker = context.node().isBroker();
     Set<String> hosts = hostsOf(isBroker ? context.brokers().values() : context.controllers());
     Set<String> running = isBroker ? hostsOf(context.view().brokers().values()) : hosts;
+    if (running.isEmpty()) {
+      throw CommandException.noRunningBroker(context.node().pod());
+    }
     Map<String, Verifications.Result> results = verifications.request(partition, running);
     List<String> lines = new ArrayList<>();
     for (String host : hosts) {

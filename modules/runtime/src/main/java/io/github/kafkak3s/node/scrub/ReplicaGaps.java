@@ -78,6 +78,11 @@ final class ReplicaGaps implements LogVerifier.Gaps, AutoCloseable {
     }
   }
 
+  /** Returns whether every running broker has responded to each comparison. */
+  boolean isComplete() {
+    return others.stream().noneMatch(ReplicaReader::hasFailed);
+  }
+
   @Override
   public void close() {
     others.forEach(ReplicaReader::close);

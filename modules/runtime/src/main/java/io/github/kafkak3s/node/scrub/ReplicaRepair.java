@@ -60,8 +60,7 @@ final class ReplicaRepair {
   String repair(String name)
       throws IOException, ExecutionException, InterruptedException, ReflectiveOperationException {
     if (context.view().brokers().isEmpty()) {
-      throw new CommandException(
-          context.node().pod() + " has no running broker. Run the command in another pod.");
+      throw CommandException.noRunningBroker(context.node().pod());
     }
     if (Files.exists(file)) {
       throw new CommandException(

@@ -65,7 +65,7 @@ class ClockComparisonTest {
     Path log = Files.createDirectory(disk.resolve("__cluster_metadata-0"));
     Files.createFile(log.resolve("quorum-state"));
     Files.setLastModifiedTime(
-        Files.createFile(log.resolve("0.log")), FileTime.fromMillis(NOW - MINUTE));
+        Files.createFile(log.resolve("0".repeat(20) + ".log")), FileTime.fromMillis(NOW - MINUTE));
     assertEquals(MINUTE, now.jumpSince(ClockGuard.lastRun(disk, now)));
   }
 
