@@ -2764,6 +2764,15 @@ links:
   kafka-1: {kafka-2: UNREACHABLE}
   kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
 ---
+state: node that is cut off, whose ready broker is queried first
+bundle: smallest
+unresponsive: [kafka-0]
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 0,1,2\tIsr: 1,2\tElr: \n"
+links:
+  kafka-0: {kafka-1: UNREACHABLE, kafka-2: UNREACHABLE}
+  kafka-1: {kafka-0: UNREACHABLE}
+  kafka-2: {kafka-0: UNREACHABLE}
+---
 state: node that is cut off while another controller starts
 bundle: smallest
 at: [kafka-0]

@@ -8,6 +8,7 @@ import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.KubernetesNodes;
+import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.LiveObjects;
 import io.github.kafkak3s.operations.status.model.MountedCertificates;
 import io.github.kafkak3s.operations.status.model.NodeUsage;
@@ -44,8 +45,8 @@ public final class ClusterCollector {
       ClusterQueries queries,
       Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
-    CompletableFuture<KafkaState> tools =
-        Background.run(new KafkaTools(committed, queries)::queryKafkaState);
+    KafkaTools tools = new KafkaTools(committed, queries);
+    CompletableFuture<KafkaState> kafka = Background.run(tools::queryKafkaState);
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
     CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
@@ -72,6 +73,7 @@ public final class ClusterCollector {
         .filter(pod -> !nodes.isDown(pod.nodeName()))
         .toList();
     LinkCollector links = new LinkCollector(committed, queries, failures, reachable, usage, time);
+    CompletableFuture<List<Link>> brokenLinks = Background.run(links::findBrokenLinks);
     return new StatusContext(
         live,
         KubectlOutput.parseObjects(
@@ -84,13 +86,13 @@ public final class ClusterCollector {
             queries,
             failures,
             logs,
-            tools,
+            Background.run(() -> tools.repeatAround(kafka.join(), brokenLinks.join())),
             startCertificateQuery(committed, queries, live)
                 .thenApply(answer -> failures.trackPodFile(Unchecked.CERTIFICATES, answer))
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),
             Background.run(() -> queryProvisionerReport(committed, queries, live)),
             usage,
-            Background.run(links::findBrokenLinks)),
+            brokenLinks),
         time,
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())

@@ -7,12 +7,18 @@ import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.KafkaState;
+import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.PodState;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Queries Kafka by running a single program in a broker pod. */
 public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
@@ -28,6 +34,30 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * Ready brokers come first, because a query to a broker with a hung disk uses up the timeout.
    */
   public KafkaState queryKafkaState() {
+    return queryKafkaState(pod -> true);
+  }
+
+  /**
+   * Repeats a query that has returned no topics, if one broker has more broken links than another.
+   * That broker may still be ready, and the query may have run in its pod.
+   */
+  KafkaState repeatAround(KafkaState first, List<Link> broken) {
+    List<String> sources = broken.stream().map(link -> link.source().name()).toList();
+    ToIntFunction<String> countBrokenLinks = pod -> Collections.frequency(sources, pod);
+    IntSummaryStatistics counts = broken.stream()
+        .flatMap(link -> Stream.of(link.source().name(), link.target().name()))
+        .filter(committed::isBrokerPod)
+        .mapToInt(countBrokenLinks)
+        .summaryStatistics();
+    if (first.topics().isKnown() || counts.getMin() >= counts.getMax()) {
+      return first;
+    }
+    KafkaState second =
+        queryKafkaState(pod -> countBrokenLinks.applyAsInt(pod.name()) < counts.getMax());
+    return second.topics().isKnown() ? second : first;
+  }
+
+  private KafkaState queryKafkaState(Predicate<PodState> selection) {
     List<PodState> all;
     try {
       all = committed.selectKafkaPods(
@@ -37,6 +67,7 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     }
     List<ToolPod> pods = all.stream()
         .filter(PodState::isServing)
+        .filter(selection)
         .sorted(Comparator.comparing(PodState::isReady).reversed())
         .flatMap(each -> committed.node(each.name()).filter(KafkaNode::isBroker).stream())
         .flatMap(each -> ToolPod.of(each).stream())
