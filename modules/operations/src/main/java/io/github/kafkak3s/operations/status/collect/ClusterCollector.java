@@ -86,7 +86,7 @@ public final class ClusterCollector {
             queries,
             failures,
             logs,
-            Background.run(() -> tools.repeatAround(kafka.join(), brokenLinks.join())),
+            Background.run(() -> tools.queryAroundBrokenLinks(kafka, brokenLinks.join())),
             startCertificateQuery(committed, queries, live)
                 .thenApply(answer -> failures.trackPodFile(Unchecked.CERTIFICATES, answer))
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),

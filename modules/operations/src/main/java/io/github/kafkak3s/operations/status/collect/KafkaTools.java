@@ -9,16 +9,12 @@ import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.PodState;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Queries Kafka by running a single program in a broker pod. */
 public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
@@ -34,45 +30,48 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * Ready brokers come first, because a query to a broker with a hung disk uses up the timeout.
    */
   public KafkaState queryKafkaState() {
-    return queryKafkaState(pod -> true);
+    return queryInTurn(listBrokerPods());
   }
 
   /**
-   * Repeats a query that has returned no topics, if one broker has more broken links than another.
-   * That broker may still be ready, and the query may have run in its pod.
+   * Returns the result of the first query, or else queries the brokers with fewer broken links. A
+   * broker that is cut off may still be ready, and a query in its pod can use up the timeout.
    */
-  KafkaState repeatAround(KafkaState first, List<Link> broken) {
-    List<String> sources = broken.stream().map(link -> link.source().name()).toList();
-    ToIntFunction<String> countBrokenLinks = pod -> Collections.frequency(sources, pod);
-    IntSummaryStatistics counts = broken.stream()
-        .flatMap(link -> Stream.of(link.source().name(), link.target().name()))
-        .filter(committed::isBrokerPod)
-        .mapToInt(countBrokenLinks)
-        .summaryStatistics();
-    if (first.topics().isKnown() || counts.getMin() >= counts.getMax()) {
-      return first;
+  KafkaState queryAroundBrokenLinks(CompletableFuture<KafkaState> first, List<Link> broken) {
+    if (broken.isEmpty() || first.getNow(KafkaState.UNKNOWN).topics().isKnown()) {
+      return first.join();
     }
-    KafkaState second =
-        queryKafkaState(pod -> countBrokenLinks.applyAsInt(pod.name()) < counts.getMax());
-    return second.topics().isKnown() ? second : first;
+    List<ToolPod> pods = listBrokerPods();
+    KafkaState second = queryInTurn(pods.stream()
+        .filter(pod -> countLinksFrom(pod, broken) < countLinksFrom(pods.get(0), broken))
+        .toList());
+    return second.topics().isKnown() ? second : first.join();
   }
 
-  private KafkaState queryKafkaState(Predicate<PodState> selection) {
+  private static long countLinksFrom(ToolPod pod, List<Link> links) {
+    return links.stream().filter(link -> link.source().name().equals(pod.pod())).count();
+  }
+
+  /** Returns the pods to query, in order. There is none if the quorum cannot have a leader. */
+  private List<ToolPod> listBrokerPods() {
     List<PodState> all;
     try {
       all = committed.selectKafkaPods(
           KubectlOutput.parseNamespaceObjects(queries.pods()).pods());
     } catch (ClusterUnreachableException e) {
-      return KafkaState.UNKNOWN;
+      return List.of();
     }
     List<ToolPod> pods = all.stream()
         .filter(PodState::isServing)
-        .filter(selection)
         .sorted(Comparator.comparing(PodState::isReady).reversed())
         .flatMap(each -> committed.node(each.name()).filter(KafkaNode::isBroker).stream())
         .flatMap(each -> ToolPod.of(each).stream())
         .toList();
-    if (pods.isEmpty() || !ControllerPods.of(committed, all).mayHaveLeader()) {
+    return ControllerPods.of(committed, all).mayHaveLeader() ? pods : List.of();
+  }
+
+  private KafkaState queryInTurn(List<ToolPod> pods) {
+    if (pods.isEmpty()) {
       return KafkaState.UNKNOWN;
     }
     QueryResult answer = QueryResult.failure("");
