@@ -14,6 +14,8 @@ spec:
           value: [{ip: 127.0.0.9, hostnames: [login.example.com]}]
   tls: {secret: kafka-tls}
   authentication: scram-sha-512
+  networkPolicy:
+    clients: [{namespace: drill-dedicated-shop}]
   users:
     shop: {superUser: true}
   topics:

@@ -75,6 +75,7 @@ final class StepRunner {
       case MOVE_DNS -> site.lab().runOnlyCoreDnsPodOn(step.nodes().get(0));
       case MOVE_CONTROLLER -> roles.moveActiveControllerTo(step.nodes().get(0));
       case CLIENT_DNS -> setClientDns(step.arguments().equals("on"));
+      case ENFORCE_POLICIES -> site.lab().run("addon network-policies");
       case SNAPSHOT -> step.nodes().forEach(node -> site.lab().node(node, "save-volumes old"));
       case LET -> bind(step.firstArgument(), step.otherArguments());
       case NO_PROMISE -> injector.waivePromise();
@@ -127,10 +128,11 @@ final class StepRunner {
   private void verify() throws IOException {
     observer.awaitWrites(List.of());
     commits.awaitApplied();
-    site.cluster().awaitRolloutOfWorkloads();
+    site.cluster().awaitRolloutOfKafka();
     observer.awaitWrites(commits.declaredPartitions());
     observer.readAllRecords();
     observer.runStatus();
+    site.cluster().awaitRolloutOfWorkloads();
     injector.markRecovered();
   }
 

@@ -386,6 +386,10 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     awaitReady("statefulsets,deployments");
   }
 
+  void awaitRolloutOfKafka() {
+    awaitReady("statefulsets");
+  }
+
   /** Waits for the first rollout, and fails if a Kafka pod has restarted. */
   void awaitRolloutWithoutRestarts() {
     awaitRollout();

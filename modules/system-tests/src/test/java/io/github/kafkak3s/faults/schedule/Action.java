@@ -14,6 +14,7 @@ public enum Action implements Verb {
   MOVE_DNS("[1-3]"),
   MOVE_CONTROLLER("[1-3]"),
   CLIENT_DNS("on|off"),
+  ENFORCE_POLICIES(""),
   SNAPSHOT(NODES),
   LET("[a-z]+ (controller|follower|last-leader|leader [a-z]+-[0-9])"),
   NO_PROMISE(""),
