@@ -82,7 +82,11 @@ class UpgradeMojoTest extends GitProjectCases {
 
     run(check);
 
-    for (String bug : List.of("damaged or old disk", "zero a time index", "clock is far ahead")) {
+    for (String bug : List.of(
+        "damaged or old disk",
+        "zero a time index",
+        "clock is far ahead",
+        "If a transaction ends")) {
       verify(check.getLog()).warn(contains(bug));
     }
   }

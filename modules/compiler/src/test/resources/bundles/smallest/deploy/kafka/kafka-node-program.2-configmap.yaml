@@ -6,7 +6,7 @@
 # - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
-# - expire producer ids that threaten the heap
+# - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
 # Source, permissions and how to verify the SHA-256:
@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: f58a18dbedd3ffad1f48661d3ae7eeaedeaf2b0e597bc437ed8f995509565a81
+    kafka-k3s/jar-sha256: 89a0454e444b829ef2674d21c04985d755d9fe5210c6ec0cd8048ac81cd97559
 binaryData:
-  node-2-f58a18dbedd3ffad.jar: BASE64
+  node-2-89a0454e444b829e.jar: BASE64

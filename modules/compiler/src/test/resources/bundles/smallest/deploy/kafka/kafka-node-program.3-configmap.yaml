@@ -6,7 +6,7 @@
 # - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
-# - expire producer ids that threaten the heap
+# - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
 # Source, permissions and how to verify the SHA-256:
@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 7caac2ea9a636098ff4c73c303625058084660d5207dbd9b70048920cce1ade5
+    kafka-k3s/jar-sha256: ea5aebf9ab9003ecc58bb18aa4799eb3a5fdd8e3e7681104cb547319395059e9
 binaryData:
-  node-3-7caac2ea9a636098.jar: BASE64
+  node-3-ea5aebf9ab9003ec.jar: BASE64

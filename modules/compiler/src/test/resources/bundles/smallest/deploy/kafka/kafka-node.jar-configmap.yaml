@@ -5,7 +5,7 @@
 # - verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request
 # - probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong
 # - shut down a broker whose disk hangs, and halt a JVM that is out of heap
-# - expire producer ids that threaten the heap
+# - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
 # Source, permissions and how to verify the SHA-256:
@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: df52b373bec2fc75cadb2e0be40771cb77b825207a29cf903453b2681d44a79b
+    kafka-k3s/jar-sha256: 23db76209fdaac997a1edf3ffc5b3afcd72d1f36a939c85ad57ceeda4abf86ab
     kafka-k3s/program-version: "10"
 binaryData:
   node.jar: BASE64

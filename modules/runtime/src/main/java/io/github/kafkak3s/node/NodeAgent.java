@@ -16,6 +16,7 @@ import io.github.kafkak3s.node.peers.PeerAddresses;
 import io.github.kafkak3s.node.recovery.BrokerStartHook;
 import io.github.kafkak3s.node.recovery.LeaderRecovery;
 import io.github.kafkak3s.node.recovery.ShortLogGuard;
+import io.github.kafkak3s.node.recovery.TransactionMarkers;
 import io.github.kafkak3s.node.scrub.DamageGuard;
 import io.github.kafkak3s.node.scrub.Scrubber;
 import io.github.kafkak3s.node.usage.UsageReporter;
@@ -76,6 +77,7 @@ public final class NodeAgent {
     }
     if (!context.brokers().isEmpty()) {
       electLeadersAndHoldBackShortLogs();
+      TransactionMarkers.keepForOfflinePartitions();
     }
     reportReadinessAndUsage(statusFile);
     for (BrokerStartHook.Task check : startChecks) {

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -74,6 +75,7 @@ public final class AdminCommands {
         produce(name, 1, 1);
         config.remove("acks");
       }
+      case "commit-when-offline" -> commitWhenOffline(name, Path.of(words[2]));
       case "move" -> move(new TopicPartition(name, 0), parseBrokers(words[2]));
       case "paused-round" -> runPausedRound(name, words[2], Path.of(words[3]));
       case "end-offsets" -> printEndOffsets(name);
@@ -133,6 +135,33 @@ public final class AdminCommands {
     }
   }
 
+  /**
+   * Writes one record in a transaction, creates the signal, and commits once the topic has no
+   * leader.
+   */
+  private void commitWhenOffline(String topic, Path signal) throws Exception {
+    config.put("transactional.id", topic);
+    try (KafkaProducer<byte[], byte[]> producer =
+        new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>(topic, new byte[1])).get();
+      Files.createFile(signal);
+      while (!isOffline(partitionsOf(topic).get(0))) {
+        Thread.sleep(PAUSE_MILLIS);
+      }
+      producer.commitTransaction();
+    }
+  }
+
+  private static boolean isOffline(TopicPartitionInfo partition) {
+    return partition.leader() == null || partition.leader().isEmpty();
+  }
+
+  private List<TopicPartitionInfo> partitionsOf(String topic) throws Exception {
+    return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+  }
+
   private void move(TopicPartition partition, List<Integer> target) throws Exception {
     admin
         .alterPartitionReassignments(
@@ -163,13 +192,7 @@ public final class AdminCommands {
   }
 
   private void printEndOffsets(String topic) throws Exception {
-    int partitions = admin
-        .describeTopics(List.of(topic))
-        .allTopicNames()
-        .get()
-        .get(topic)
-        .partitions()
-        .size();
+    int partitions = partitionsOf(topic).size();
     for (int number = 0; number < partitions; number++) {
       TopicPartition id = new TopicPartition(topic, number);
       long end = admin

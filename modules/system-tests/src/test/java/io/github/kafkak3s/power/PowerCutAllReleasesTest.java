@@ -63,6 +63,7 @@ class PowerCutAllReleasesTest {
       cases.interruptedRepairRestoresReplicas();
       cases.lastLeaderHasDamagedSegment();
       cases.zeroedTimeIndexExpiresNothing();
+      PowerCutCases.transactionEndsWhilePartitionIsOffline(cluster);
     }
   }
 

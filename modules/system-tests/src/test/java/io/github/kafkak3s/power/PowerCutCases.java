@@ -2,6 +2,7 @@ package io.github.kafkak3s.power;
 
 import static io.github.kafkak3s.power.PoweredCluster.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
@@ -9,6 +10,7 @@ import io.github.kafkak3s.loopback.LoopbackClient.Partition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /**
  * The scenarios with a dedicated controller. It stays up while the brokers fail one by one, so the
@@ -107,6 +109,29 @@ final class PowerCutCases {
 
     cluster.awaitInSync(0, 1);
     assertEquals(10, cluster.client().produce(TOPIC, 10));
+  }
+
+  /** After a power cut, a coordinator can be back before the partitions of its transactions. */
+  static void transactionEndsWhilePartitionIsOffline(PoweredCluster cluster) throws Exception {
+    Path signal = cluster.node(CONTROLLER).directory().resolve("transaction-open");
+    FutureTask<String> commit = new FutureTask<>(
+        () -> cluster.administer("create late 2", "commit-when-offline late " + signal));
+    new Thread(commit, "commit").start();
+    Polling.until("the transaction is open", () -> Files.exists(signal) || commit.isDone());
+    cluster.node("kafka-2").stop();
+    commit.get();
+
+    cluster.boot("kafka-2");
+    cluster.node("kafka-2").awaitLog("Kafka Server started");
+    cluster.awaitInSync(0, 1, 2);
+    for (String pod : List.of("kafka-0", "kafka-1")) {
+      assertFalse(
+          cluster.node(pod).log().contains("likely deleted already"), "Kafka has skipped a marker");
+      assertFalse(
+          cluster.node(pod).log().contains("Kafka may skip"),
+          "The agent has not found Kafka's classes");
+    }
+    Polling.until("the marker follows the record", () -> cluster.sumEndOffsets("late") == 2);
   }
 
   private static void cutPowerWithBrokerTwoLast(PoweredCluster cluster) throws Exception {

@@ -14,6 +14,7 @@ class PowerCutTest {
       damage.interruptedRepairRestoresReplicas();
       damage.lastLeaderHasDamagedSegment();
       damage.zeroedTimeIndexExpiresNothing();
+      PowerCutCases.transactionEndsWhilePartitionIsOffline(cluster);
 
       // The guard needs no help from the other brokers, which the runbook relies on.
       cluster.removeAgents("kafka-0", "kafka-1");

@@ -5,6 +5,7 @@ import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.compiler.version.Upgrades;
+import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -101,6 +102,9 @@ public record OutdatedParts(Cluster cluster) {
       case TIME_INDEX_CHECK ->
         cluster.brokers().stream()
             .anyMatch(node -> "1".equals(node.options().get("log.flush.interval.messages")));
+      case TRANSACTION_MARKERS ->
+        cluster.brokers().size() > 1
+            && cluster.release().isAtLeast(KafkaReleases.Threshold.SKIPS_OFFLINE_MARKERS);
       case BOUNDED_EARLY_SEGMENTS -> cluster.has(Feature.PRODUCER_ID_LIMIT);
       case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
       case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();

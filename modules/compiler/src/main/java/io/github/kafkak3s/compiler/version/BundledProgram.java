@@ -30,7 +30,7 @@ public enum BundledProgram {
       "verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request",
       "probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong",
       "shut down a broker whose disk hangs, and halt a JVM that is out of heap",
-      "expire producer ids that threaten the heap",
+      "expire producer ids that threaten the heap, and keep the transaction markers of offline partitions",
       "write the addresses of the other Kafka nodes to the container's /etc/hosts",
       "report readiness and usage, reload certificates, and delete a killed backup's hard links"),
 

@@ -143,6 +143,13 @@ public enum Feature {
       .effect("A starting broker rebuilds a zeroed time index.")
       .fixes(
           "A power cut can zero a time index, after which retention deletes its segment early.")),
+  TRANSACTION_MARKERS(
+      pods(Level.PARTIAL_FAILURES)
+          .protects(Concern.RECORDS)
+          .effect(
+              "A transaction that ends while a partition is offline also ends in that partition.")
+          .fixes(
+              "If a transaction ends while a partition is offline, Kafka can commit or abort only part of it.")),
   DISK_LINEAGE(
       pods(Level.PARTIAL_FAILURES)
           .effect("A disk from another installation of the cluster does not join.")

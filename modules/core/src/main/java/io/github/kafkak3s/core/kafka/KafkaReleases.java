@@ -85,6 +85,8 @@ public final class KafkaReleases {
     COMMAND_CONFIG("4.2"),
     /** The buffer of an invalid request returns to the memory pool (KAFKA-20302). */
     RELEASES_INVALID_REQUESTS("4.3"),
+    /** The transaction coordinator skips the markers of offline partitions (KAFKA-20734). */
+    SKIPS_OFFLINE_MARKERS("4.3"),
     /** The OAuth token validator requires an expected issuer and audience. */
     OAUTH_EXPECTED_CLAIMS("4.4");
 

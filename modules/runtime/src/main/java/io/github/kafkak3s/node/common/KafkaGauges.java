@@ -1,12 +1,16 @@
 package io.github.kafkak3s.node.common;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -18,7 +22,33 @@ public final class KafkaGauges {
   /** A gauge refers to its owner through at most this many wrappers and lambdas. */
   private static final int MAX_DEPTH = 3;
 
+  /** Receives a Yammer metric. */
+  public interface MetricListener {
+    void accept(Object metric)
+        throws IOException, InterruptedException, ReflectiveOperationException;
+  }
+
   private KafkaGauges() {}
+
+  /** Calls a listener once, in the thread that creates the first metric of a type. */
+  public static void onFirstMetricOf(String type, MetricListener listener)
+      throws ReflectiveOperationException {
+    AtomicBoolean hasRun = new AtomicBoolean();
+    InvocationHandler handler = (proxy, method, arguments) -> {
+      if (method.getDeclaringClass() == Object.class) {
+        return method.invoke(listener, arguments);
+      }
+      if (call(arguments[0], "getType").equals(type) && hasRun.compareAndSet(false, true)) {
+        listener.accept(arguments[1]);
+      }
+      return null;
+    };
+    Class<?> listenerType = Class.forName("com.yammer.metrics.core.MetricsRegistryListener");
+    Object proxy = Proxy.newProxyInstance(
+        listenerType.getClassLoader(), new Class<?>[] {listenerType}, handler);
+    Object registry = registry();
+    registry.getClass().getMethod("addListener", listenerType).invoke(registry, proxy);
+  }
 
   public static Map<String, Long> connectionsByListener() {
     MBeanServer server = ManagementFactory.getPlatformMBeanServer();
@@ -80,7 +110,7 @@ public final class KafkaGauges {
   }
 
   /** Returns the Yammer {@code MetricsRegistry} of the Kafka server. */
-  public static Object registry() throws ReflectiveOperationException {
+  private static Object registry() throws ReflectiveOperationException {
     return Class.forName("org.apache.kafka.server.metrics.KafkaYammerMetrics")
         .getMethod("defaultRegistry")
         .invoke(null);
@@ -94,10 +124,16 @@ public final class KafkaGauges {
   public static Optional<Object> findBrokerServer() throws ReflectiveOperationException {
     for (Map.Entry<?, ?> metric : ((Map<?, ?>) call(registry(), "allMetrics")).entrySet()) {
       if (call(metric.getKey(), "getName").equals("BrokerState")) {
-        return findOwner(metric.getValue(), ".BrokerServer", MAX_DEPTH);
+        return findOwner(metric.getValue(), "BrokerServer");
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the object of a class to which a gauge refers. */
+  public static Optional<Object> findOwner(Object gauge, String simpleClassName)
+      throws IllegalAccessException {
+    return findOwner(gauge, "." + simpleClassName, MAX_DEPTH);
   }
 
   private static Optional<Object> findOwner(Object object, String classSuffix, int depth)

@@ -3,13 +3,10 @@ package io.github.kafkak3s.node.recovery;
 import io.github.kafkak3s.node.common.KafkaGauges;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Delays the start of the broker in this JVM, but not the start of its controller, which the quorum
@@ -33,22 +30,7 @@ public final class BrokerStartHook {
 
   /** Runs a task once in Kafka's main thread, before the broker loads its logs and registers. */
   public static void runBeforeRegistration(Task task) throws ReflectiveOperationException {
-    AtomicBoolean hasRun = new AtomicBoolean();
-    InvocationHandler handler = (proxy, method, arguments) -> {
-      if (method.getDeclaringClass() == Object.class) {
-        return method.invoke(task, arguments);
-      }
-      if (KafkaGauges.call(arguments[0], "getType").equals(METRIC_TYPE)
-          && hasRun.compareAndSet(false, true)) {
-        task.run();
-      }
-      return null;
-    };
-    Class<?> listenerType = Class.forName("com.yammer.metrics.core.MetricsRegistryListener");
-    Object listener = Proxy.newProxyInstance(
-        listenerType.getClassLoader(), new Class<?>[] {listenerType}, handler);
-    Object registry = KafkaGauges.registry();
-    registry.getClass().getMethod("addListener", listenerType).invoke(registry, listener);
+    KafkaGauges.onFirstMetricOf(METRIC_TYPE, metric -> task.run());
   }
 
   /** Returns the {@code BrokerServer}. Call it before the registration or later. */
