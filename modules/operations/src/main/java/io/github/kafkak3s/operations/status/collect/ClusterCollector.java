@@ -46,7 +46,8 @@ public final class ClusterCollector {
       Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
     KafkaTools tools = new KafkaTools(committed, queries);
-    CompletableFuture<KafkaState> kafka = Background.run(tools::queryKafkaState);
+    CompletableFuture<List<ToolPod>> brokers = Background.run(tools::listBrokerPods);
+    CompletableFuture<KafkaState> kafka = Background.run(() -> tools.queryInTurn(brokers.join()));
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
     CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
@@ -86,7 +87,8 @@ public final class ClusterCollector {
             queries,
             failures,
             logs,
-            Background.run(() -> tools.queryAroundBrokenLinks(kafka, brokenLinks.join())),
+            Background.run(
+                () -> tools.queryAroundBrokenLinks(brokers.join(), kafka, brokenLinks.join())),
             startCertificateQuery(committed, queries, live)
                 .thenApply(answer -> failures.trackPodFile(Unchecked.CERTIFICATES, answer))
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),

@@ -37,11 +37,12 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
    * Returns the result of the first query, or else queries the brokers with fewer broken links. A
    * broker that is cut off may still be ready, and a query in its pod can use up the timeout.
    */
-  KafkaState queryAroundBrokenLinks(CompletableFuture<KafkaState> first, List<Link> broken) {
-    if (broken.isEmpty() || first.getNow(KafkaState.UNKNOWN).topics().isKnown()) {
+  KafkaState queryAroundBrokenLinks(
+      List<ToolPod> pods, CompletableFuture<KafkaState> first, List<Link> broken) {
+    if (first.getNow(KafkaState.UNKNOWN).topics().isKnown()) {
       return first.join();
     }
-    List<ToolPod> pods = listBrokerPods();
+
     KafkaState second = queryInTurn(pods.stream()
         .filter(pod -> countLinksFrom(pod, broken) < countLinksFrom(pods.get(0), broken))
         .toList());
@@ -53,7 +54,7 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
   }
 
   /** Returns the pods to query, in order. There is none if the quorum cannot have a leader. */
-  private List<ToolPod> listBrokerPods() {
+  List<ToolPod> listBrokerPods() {
     List<PodState> all;
     try {
       all = committed.selectKafkaPods(
@@ -70,7 +71,7 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     return ControllerPods.of(committed, all).mayHaveLeader() ? pods : List.of();
   }
 
-  private KafkaState queryInTurn(List<ToolPod> pods) {
+  KafkaState queryInTurn(List<ToolPod> pods) {
     if (pods.isEmpty()) {
       return KafkaState.UNKNOWN;
     }
