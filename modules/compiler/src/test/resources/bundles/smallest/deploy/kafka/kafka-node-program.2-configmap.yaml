@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 89a0454e444b829ef2674d21c04985d755d9fe5210c6ec0cd8048ac81cd97559
+    kafka-k3s/jar-sha256: 0682460cd47587227131b0dc309457272617297598f8862b378d8b2bd4723d14
 binaryData:
-  node-2-89a0454e444b829e.jar: BASE64
+  node-2-0682460cd4758722.jar: BASE64

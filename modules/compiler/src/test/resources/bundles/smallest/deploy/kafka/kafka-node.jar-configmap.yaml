@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 23db76209fdaac997a1edf3ffc5b3afcd72d1f36a939c85ad57ceeda4abf86ab
+    kafka-k3s/jar-sha256: 2568995d3afc0274a899b4f64e84e4103274ee55b5b5dcb1504521d79bccdb91
     kafka-k3s/program-version: "10"
 binaryData:
   node.jar: BASE64

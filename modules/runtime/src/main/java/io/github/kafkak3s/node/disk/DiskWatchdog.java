@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
  * sending heartbeats, so Kafka would leave it the leader of partitions that accept no writes.
  *
  * <p>Kafka's controlled shutdown needs no disk to hand over the partitions and to close the
- * clients' connections. The process exits when the disk responds again, and the kubelet restarts
- * it. Halting the JVM instead would leave its sockets open for as long as a thread waits for the
- * disk.
+ * listeners. A network thread that waits for the disk keeps its connections open, and their clients
+ * time out. The process exits when the disk responds again, and the kubelet restarts it. Halting
+ * the JVM instead would leave its sockets open for as long as a thread waits for the disk.
  */
 public final class DiskWatchdog {
   /** The code of an I/O error in {@code sysexits.h}. */

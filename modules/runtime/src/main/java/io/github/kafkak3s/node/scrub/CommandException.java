@@ -12,6 +12,8 @@ final class CommandException extends IOException {
   }
 
   static CommandException noRunningBroker(String pod) {
-    return new CommandException(pod + " has no running broker. Run the command in another pod.");
+    return new CommandException(
+        pod
+            + " has no running broker. Wait until it has started, or run the command in another broker's pod.");
   }
 }
