@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -13,7 +14,10 @@ final class FluxSubstitutionOptOut {
 
   /** Adds the opt-out annotation if the object contains text that Flux would substitute. */
   static void disableSubstitutionIfNeeded(Map<String, Object> object) {
-    if (containsVariables(object)) {
+    // Base64 has no variables, and jars are most of a bundle's text.
+    Map<String, Object> textFields = new HashMap<>(object);
+    textFields.remove("binaryData");
+    if (containsVariables(textFields)) {
       Annotations.addIfAbsent(object, SUBSTITUTE_ANNOTATION, "disabled");
     }
   }

@@ -16,9 +16,8 @@ public final class JsonEscapes {
    * @param isForKustomize true if Kustomize reads the text, false if kubectl does
    */
   public static String unescapeSlashesIfJson(String text, boolean isForKustomize) {
-    boolean isJson = text.contains("\\/")
-        && (isForKustomize ? text.startsWith("[") : text.stripLeading().startsWith("{"));
-    return isJson
+    boolean isJson = isForKustomize ? text.startsWith("[") : text.stripLeading().startsWith("{");
+    return isJson && text.contains("\\/")
         ? ESCAPE.matcher(text).replaceAll(escape -> escape.group(1) == null ? "$0" : "/")
         : text;
   }

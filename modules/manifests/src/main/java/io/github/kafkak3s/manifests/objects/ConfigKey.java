@@ -63,20 +63,31 @@ public record ConfigKey(
   }
 
   private static Optional<String> decodeBase64Text(String text) {
-    String written = text.replace("\n", "").replace("\r", "");
     try {
-      // Detect binary content by looking for a NUL byte, which executables and keystores have near
-      // the start.
-      for (byte each : Base64.getDecoder()
-          .decode(written.substring(0, Math.min(BINARY_CHECK_LENGTH, written.length())))) {
-        if (each == 0) {
-          return Optional.empty();
-        }
+      if (isBinary(text)) {
+        return Optional.empty();
       }
+      String written = text.replace("\n", "").replace("\r", "");
       return Optional.of(new String(Base64.getDecoder().decode(written), StandardCharsets.UTF_8));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /** Looks for a NUL byte, which jars, executables and keystores have near the start. */
+  private static boolean isBinary(String base64) {
+    StringBuilder start = new StringBuilder();
+    base64
+        .chars()
+        .filter(c -> c != '\n' && c != '\r')
+        .limit(BINARY_CHECK_LENGTH)
+        .forEach(start::appendCodePoint);
+    for (byte each : Base64.getDecoder().decode(start.toString())) {
+      if (each == 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the source location of a 1-based line of the value. */
