@@ -2873,3 +2873,25 @@ log: |
   org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
   [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-2/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
   org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
+---
+state: CoreDNS replica on a failed node that Kubernetes has not noticed yet
+unreachable: [kafka-2]
+dns: [node-2, node-3]
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+quorum: "java.net.UnknownHostException: kubernetes.default.svc: Try again\nLeaderId: 0\nCurrentVoters: [0,1,2]\n"
+---
+state: failed lookups and a failed node without CoreDNS
+unreachable: [kafka-2]
+dns: [node-2]
+partitions: "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+quorum: "java.net.UnknownHostException: kubernetes.default.svc: Try again\nLeaderId: 0\nCurrentVoters: [0,1,2]\n"
+---
+state: broker that logged an error while it stopped for its clock
+at: [kafka-1]
+kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 75, reason: Error}}}
+log: |
+  java.io.IOException: Client was shutdown before response was read
+---
+state: killed broker whose termination message is the end of its log
+at: [kafka-1]
+kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error, message: "ition=t-0] Rolled new log segment at offset 750 in 2 ms."}}}

@@ -5,6 +5,7 @@ import io.github.kafkak3s.operations.status.advice.ConnectionErrors;
 import io.github.kafkak3s.operations.status.model.CoreDnsPods;
 import io.github.kafkak3s.operations.status.model.KafkaQuery;
 import io.github.kafkak3s.operations.status.model.KubernetesNodes;
+import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
@@ -23,6 +24,17 @@ public record DnsProblems(StatusContext context) {
         || lookup == KafkaQuery.DnsState.UNKNOWN
         || !context.brokenLinks().isEmpty()) {
       return coreDns;
+    }
+    List<String> unreachable =
+        context.kafkaPods(pod -> context.kubeletError(pod).isPresent()).stream()
+            .map(PodState::nodeName)
+            .filter(
+                node -> context.dns().pods().stream().anyMatch(pod -> pod.node().equals(node)))
+            .distinct()
+            .toList();
+    if (!unreachable.isEmpty()) {
+      return Optional.of(
+          NetworkMessages.coreDnsOnUnreachableNode(NameLists.joinNames(unreachable)));
     }
     // Lookups fail although CoreDNS runs, and the pod network works. The cluster may use another
     // DNS server.

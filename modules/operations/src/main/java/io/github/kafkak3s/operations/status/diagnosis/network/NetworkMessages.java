@@ -60,6 +60,13 @@ final class NetworkMessages {
         .withHelp("check the CoreDNS pods: kubectl -n kube-system get pods -l k8s-app=kube-dns");
   }
 
+  static Problem coreDnsOnUnreachableNode(String nodes) {
+    return Problem.error(
+            "Host names do not resolve, because CoreDNS on " + nodes + " is unreachable")
+        .withHelp(
+            "run the status goal again in a minute. Kubernetes sends lookups to a failed node until it notices the failure");
+  }
+
   static Problem coreDnsDown(String nodes) {
     return Problem.error("CoreDNS is down, because it ran only on " + nodes
             + ". Host names do not resolve, so clients cannot connect to Kafka")

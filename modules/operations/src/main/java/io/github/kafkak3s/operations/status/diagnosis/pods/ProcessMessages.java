@@ -39,6 +39,15 @@ public final class ProcessMessages {
         .withQuotedValues(container);
   }
 
+  static Problem stoppedForClock(String node) {
+    return Problem.error(
+            "Kafka stopped, because the clock of " + node + " stepped back or was far ahead")
+        .withHelp(
+            "check with \"timedatectl\" on " + node
+                + " that the clock is synchronized (docs/clocks.md)",
+            "Kafka starts by itself once the clocks agree");
+  }
+
   static Problem exited(
       StatusContext context, String pod, String container, int exitCode, String lastLineSuffix) {
     return Problem.error(

@@ -25,6 +25,9 @@ public record ProcessProblems(StatusContext context) {
   /** How long newly started Kafka nodes may take to connect to each other. */
   private static final int PEER_CONNECT_MINUTES = 3;
 
+  /** The exit code with which the agent stops Kafka because of its clock. */
+  private static final int CLOCK_EXIT_CODE = 75;
+
   private static final Pattern PROBE_TIMEOUT =
       Pattern.compile("(?i)time(d )?out|deadline exceeded");
 
@@ -38,6 +41,11 @@ public record ProcessProblems(StatusContext context) {
     if (termination.reason().equals("StartError")
         || termination.reason().equals("ContainerCannotRun")) {
       return new StartProblems(context).diagnoseStartFailure(pod, container, termination.message());
+    }
+    if (termination.exitCode() == CLOCK_EXIT_CODE
+        && context.committed().isKafkaPod(pod.name())
+        && !container.isInit()) {
+      return ProcessMessages.stoppedForClock(pod.nodeName());
     }
     FailureLog log = failureLog(pod, container);
     Optional<String> reason =
@@ -57,7 +65,8 @@ public record ProcessProblems(StatusContext context) {
     if (reason.isPresent() && FailureLog.isQuorumFailure(reason.get())) {
       return warning.orElseGet(() -> ProcessMessages.cannotJoin()).withEvidence(reason.get());
     }
-    String message = termination.message().strip();
+    // A killed process leaves no message, so the kubelet fills in the end of the log.
+    String message = isKilled ? "" : termination.message().strip();
     if (reason.isPresent() || !message.isEmpty()) {
       return diagnoseFailure(pod, container, reason.orElse(message));
     }
