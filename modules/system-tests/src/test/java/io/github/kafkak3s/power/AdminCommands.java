@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -76,6 +77,8 @@ public final class AdminCommands {
         config.remove("acks");
       }
       case "commit-when-offline" -> commitWhenOffline(name, Path.of(words[2]));
+      case "await-transaction" -> awaitCommit(name);
+      case "delete" -> admin.deleteTopics(List.of(name)).all().get();
       case "move" -> move(new TopicPartition(name, 0), parseBrokers(words[2]));
       case "paused-round" -> runPausedRound(name, words[2], Path.of(words[3]));
       case "end-offsets" -> printEndOffsets(name);
@@ -151,6 +154,17 @@ public final class AdminCommands {
         Thread.sleep(PAUSE_MILLIS);
       }
       producer.commitTransaction();
+    }
+  }
+
+  private void awaitCommit(String transactionalId) throws Exception {
+    while (admin
+            .describeTransactions(List.of(transactionalId))
+            .description(transactionalId)
+            .get()
+            .state()
+        != TransactionState.COMPLETE_COMMIT) {
+      Thread.sleep(PAUSE_MILLIS);
     }
   }
 

@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -284,9 +284,7 @@ class ElectionFaultsTest {
       cluster.node("kafka-2").awaitLog(STARTED);
       Path signal = controller.directory().resolve("metadata-read");
       String command = "paused-round moved " + cluster.node("kafka-2").address() + " " + signal;
-      FutureTask<String> round = new FutureTask<>(() -> cluster.administer(command));
-      new Thread(round, "paused-round").start();
-      Polling.until("the metadata is read", () -> Files.exists(signal) || round.isDone());
+      Future<String> round = cluster.administerUntil(() -> Files.exists(signal), command);
 
       cluster.boot("kafka-0", "kafka-1");
 

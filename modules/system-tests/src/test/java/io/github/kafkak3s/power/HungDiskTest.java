@@ -44,10 +44,9 @@ class HungDiskTest {
 
   @Test
   void shutsDownOnlyWhenPartitionGetsAnotherLeader() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start(SampleBundles.RELEASE, SPEC)) {
-      restartWithWatchdog(cluster, "kafka-1");
-      restartWithWatchdog(cluster, "kafka-2");
-      BareNode hung = restartWithWatchdog(cluster, "kafka-0");
+    try (PoweredCluster cluster =
+        PoweredCluster.start(SampleBundles.RELEASE, SPEC, "diskWatchdog=true")) {
+      BareNode hung = restartAsFollower(cluster, "kafka-0");
       cluster.administer("create alone 0", "topic-config alone segment.ms 1", "produce alone 1 1");
       Path disk = cluster.logDirectories("kafka-0").get(0);
 
@@ -67,11 +66,10 @@ class HungDiskTest {
     }
   }
 
-  private static BareNode restartWithWatchdog(PoweredCluster cluster, String pod) throws Exception {
+  private static BareNode restartAsFollower(PoweredCluster cluster, String pod) throws Exception {
     BareNode node = cluster.node(pod).stop();
     Files.writeString(node.directory().resolve("format.policy"), REMOVED_BROKERS, APPEND);
-    node.configureJvm(node.agentJvmOption() + " -Dkafka-k3s.diskWatchdog=true");
-    node.addVariable("USAGE_PORT", PoweredCluster.AGENT_PORT);
+
     node.start().awaitLog("Kafka Server started");
     cluster.awaitInSync(0, 1, 2);
     return node;

@@ -7,7 +7,7 @@ import io.github.kafkak3s.compiler.SampleBundles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,6 @@ class PowerCutBenchmark {
 
   @Test
   void printsRecoveryTimes() throws Exception {
-
     String pool = "nodePools: {kafka: {replicas: 3, storage: {size: 1Gi}}}";
     try (PoweredCluster cluster = PoweredCluster.start(SampleBundles.RELEASE, pool)) {
       compare(cluster, PoweredCluster.TOPIC);
@@ -49,7 +48,7 @@ class PowerCutBenchmark {
   /** Returns the time from the brokers' start until every partition of the topic accepts writes. */
   private static Duration cutPowerAndRecover(PoweredCluster cluster, String topic)
       throws Exception {
-    FutureTask<String> writer = startWriter(cluster);
+    Future<String> writer = startWriter(cluster);
     // All topics sync, so a killed broker has what it would have after a power cut.
     Stream.of(PODS).parallel().forEach(pod -> cluster.node(pod).kill());
     long start = System.nanoTime();
@@ -66,13 +65,10 @@ class PowerCutBenchmark {
   }
 
   /** Returns during the writes, so that a cut can leave logs of different lengths. */
-  private static FutureTask<String> startWriter(PoweredCluster cluster) throws Exception {
+  private static Future<String> startWriter(PoweredCluster cluster) {
     long before = writtenBytes(cluster);
-    FutureTask<String> writer =
-        new FutureTask<>(() -> cluster.administer("produce " + PoweredCluster.TOPIC + " 150 100"));
-    new Thread(writer, "writer").start();
-    Polling.until("the first write", () -> writtenBytes(cluster) > before || writer.isDone());
-    return writer;
+    return cluster.administerUntil(
+        () -> writtenBytes(cluster) > before, "produce " + PoweredCluster.TOPIC + " 150 100");
   }
 
   private static long writtenBytes(PoweredCluster cluster) {

@@ -10,7 +10,7 @@ import io.github.kafkak3s.loopback.LoopbackClient.Partition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 
 /**
  * The scenarios with a dedicated controller. It stays up while the brokers fail one by one, so the
@@ -114,19 +114,31 @@ final class PowerCutCases {
   /** After a power cut, a coordinator can be back before the partitions of its transactions. */
   static void transactionEndsWhilePartitionIsOffline(PoweredCluster cluster) throws Exception {
     Path signal = cluster.node(CONTROLLER).directory().resolve("transaction-open");
-    FutureTask<String> commit = new FutureTask<>(
-        () -> cluster.administer("create late 2", "commit-when-offline late " + signal));
-    new Thread(commit, "commit").start();
-    Polling.until("the transaction is open", () -> Files.exists(signal) || commit.isDone());
+    Path otherSignal = signal.resolveSibling("other-transaction-open");
+    Future<String> commit = cluster.administerUntil(
+        () -> Files.exists(signal), "create late 2", "commit-when-offline late " + signal);
+    // The marker of a deleted topic must not block its producer forever.
+    Future<String> deletion = cluster.administerUntil(
+        () -> Files.exists(otherSignal),
+        "create deleted 2",
+        "commit-when-offline deleted " + otherSignal,
+        "delete deleted",
+        "await-transaction deleted");
     cluster.node("kafka-2").stop();
     commit.get();
+    deletion.get();
 
     cluster.boot("kafka-2");
     cluster.node("kafka-2").awaitLog("Kafka Server started");
     cluster.awaitInSync(0, 1, 2);
     for (String pod : List.of("kafka-0", "kafka-1")) {
       assertFalse(
-          cluster.node(pod).log().contains("likely deleted already"), "Kafka has skipped a marker");
+          cluster
+              .node(pod)
+              .log()
+              .lines()
+              .anyMatch(line -> line.contains("likely deleted already") && line.contains("late-0")),
+          "Kafka has skipped a marker");
       assertFalse(
           cluster.node(pod).log().contains("Kafka may skip"),
           "The agent has not found Kafka's classes");

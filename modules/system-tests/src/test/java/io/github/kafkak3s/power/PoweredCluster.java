@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -54,7 +57,8 @@ final class PoweredCluster implements AutoCloseable {
   }
 
   /** Boots a new cluster with the given {@code spec} fields, and creates the {@link #TOPIC}. */
-  static PoweredCluster start(String release, String spec) throws Exception {
+  static PoweredCluster start(String release, String spec, String... agentProperties)
+      throws Exception {
     GeneratedCluster generated =
         GeneratedCluster.of(release, KAFKA_YAML.formatted(release) + spec.indent(2));
     try {
@@ -64,6 +68,7 @@ final class PoweredCluster implements AutoCloseable {
             .with("log.initial.task.delay.ms", "0"));
       }
       PoweredCluster started = new PoweredCluster(generated);
+      Stream.of(agentProperties).forEach(started::setAgentProperty);
       started.boot(generated.nodesByPodName().keySet().toArray(String[]::new));
       for (BareNode node : generated.nodesByPodName().values()) {
         GeneratedCluster.awaitReady(node);
@@ -114,6 +119,18 @@ final class PoweredCluster implements AutoCloseable {
     BareNode.ProcessResult result = node("kafka-0").runMainClass("-Xmx96m", Map.of(), arguments);
     assertEquals(0, result.exitCode(), result::toString);
     return result.output();
+  }
+
+  /**
+   * Starts {@link AdminCommands} in the background, and returns once a condition holds or they have
+   * ended.
+   */
+  Future<String> administerUntil(Callable<Boolean> condition, String... commands) {
+    FutureTask<String> output = new FutureTask<>(() -> administer(commands));
+    new Thread(output, "administrator").start();
+    Polling.until(
+        "the progress of " + List.of(commands), () -> condition.call() || output.isDone());
+    return output;
   }
 
   long sumEndOffsets(String topic) throws IOException, InterruptedException {
