@@ -71,6 +71,8 @@ spec:
           image: docker.io/lab/addons:1
           imagePullPolicy: IfNotPresent
           command: [/bin/coredns, -conf, /etc/addons/Corefile]
+          # The request of K3s. Without one, lookups time out while the node is busy.
+          resources: {requests: {cpu: 100m}}
           readinessProbe: {httpGet: {path: /ready, port: 8181}, periodSeconds: 2}
           volumeMounts: [{name: config, mountPath: /etc/addons}]
       volumes: [{name: config, configMap: {name: addons}}]

@@ -115,9 +115,8 @@ final class FaultSite {
             // The workload creates its own topics.
             "writes: [orders.placed]",
             "superUser: true",
-            // These options save CPU time at each start, because all nodes share one machine.
-"replicas: 3\n",
-"replicas: 3\n      jvmOptions: [\"-XX:TieredStopAtLevel=1\", \"-Dkeystore.pkcs12.keyPbeIterationCount=1\"]\n",
+            "replicas: 3\n",
+            "replicas: 3\n      " + TestCluster.QUICK_START_FIELD + "\n",
             // The storage without TLS and the superuser are warnings.
             "failOn: warning",
             "failOn: error");

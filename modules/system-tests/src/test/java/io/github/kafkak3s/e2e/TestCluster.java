@@ -37,10 +37,14 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   /** The Kafka version of the clients, and the default version of the clusters. */
   static final String KAFKA_VERSION = "4.3.1";
 
+  /** The node pool field that saves CPU time at each start, because all nodes share one machine. */
+  static final String QUICK_START_FIELD =
+      "jvmOptions: [\"-XX:TieredStopAtLevel=1\", \"-Dkeystore.pkcs12.keyPbeIterationCount=1\"]";
+
   /** Node pool fields that make pods small and quick to start. */
   static final String SMALL_POOL_FIELDS = "storage: {size: 1Gi}, heap: 256m,"
-      + " resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 768Mi}},"
-      + " jvmOptions: [\"-XX:TieredStopAtLevel=1\"]";
+      + " resources: {requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 768Mi}}, "
+      + QUICK_START_FIELD;
 
   /** The directory of the metadata log in each pod. */
   static final String METADATA_LOG_DIRECTORY = "/var/lib/kafka/data/kraft/__cluster_metadata-0";

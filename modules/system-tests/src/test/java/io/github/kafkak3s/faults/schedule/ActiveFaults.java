@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The faults that await a repair, and the limit for write pauses that follows from them. */
 public final class ActiveFaults {
   // Several times the measured pauses, so that a busy machine meets them.
-  public static final Duration ROLLING_UPDATE_LIMIT = Duration.ofSeconds(30);
+  public static final Duration ROLLING_UPDATE_LIMIT = Duration.ofSeconds(60);
   public static final Duration FAILOVER_LIMIT = Duration.ofSeconds(90);
   public static final Duration COLD_START_LIMIT = Duration.ofMinutes(5);
 

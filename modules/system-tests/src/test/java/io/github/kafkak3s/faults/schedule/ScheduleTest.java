@@ -139,6 +139,6 @@ class ScheduleTest {
     active.all().forEach(active::remove);
     assertEquals(300_000, active.pauseLimitMillis());
     active.markRecovered();
-    assertEquals(30_000, active.pauseLimitMillis());
+    assertEquals(60_000, active.pauseLimitMillis());
   }
 }
