@@ -385,11 +385,6 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     awaitReady("statefulsets,deployments,pods");
   }
 
-  /** Like {@link #awaitRollout}, but ignores the pods of Jobs, which can fail during an outage. */
-  void awaitRolloutOfWorkloads() {
-    awaitReady("statefulsets,deployments");
-  }
-
   void awaitRolloutOfKafka() {
     awaitReady("statefulsets");
   }
@@ -422,13 +417,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     List<JsonNode> objects = namespace().list(kinds);
     assertFalse(objects.isEmpty(), "there are no workloads");
     history.observe(objects);
-    return objects.stream()
-        .filter(each -> !each.at("/status/phase").asString("").equals("Succeeded"))
-        .filter(each ->
-            each.path("kind").asString().equals("Pod") ? !isReady(each) : !isRolledOut(each))
-        .map(each ->
-            each.path("kind").asString() + " " + each.at("/metadata/name").asString())
-        .toList();
+    return Rollout.pending(objects);
   }
 
   String moverLog() {
@@ -450,20 +439,6 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
         "status finds no error",
         () -> !log.append(project.mvn("status", "-Dkafka-k3s.failOn=error")).isEmpty());
     return log.toString();
-  }
-
-  private static boolean isReady(JsonNode pod) {
-    return !pod.path("metadata").has("deletionTimestamp")
-        && pod.at("/status/containerStatuses/0/ready").asBoolean(false);
-  }
-
-  private static boolean isRolledOut(JsonNode workload) {
-    JsonNode status = workload.path("status");
-    int replicas = workload.at("/spec/replicas").asInt(1);
-    return status.path("observedGeneration").equals(workload.at("/metadata/generation"))
-        && status.path("replicas").asInt(0) == replicas
-        && status.path("updatedReplicas").asInt(0) == replicas
-        && status.path("readyReplicas").asInt(0) == replicas;
   }
 
   /**
