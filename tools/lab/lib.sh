@@ -11,6 +11,7 @@ STATE=$LAB_CACHE/state
 LOGS=$STATE/log
 PKI=$STATE/pki
 IMAGES=$LAB_CACHE/images
+UNPACKED_IMAGES=$IMAGES/containerd
 LAYERS=$LAB_CACHE/layers
 
 # The name of the control plane's network namespace and of the parent cgroup, and the prefix of the nodes' network namespaces.
