@@ -132,7 +132,7 @@ public record PodDeletion(StatusContext context) {
       return "do not stop " + names + ", because " + obstacle.get();
     }
     List<String> commands = new ArrayList<>(List.of("kubectl cordon " + node));
-    if (context.dns().pods().stream().anyMatch(pod -> pod.node().equals(node))) {
+    if (context.dns().runsOn(node)) {
       commands.add(
           "kubectl -n kube-system delete pods -l k8s-app=kube-dns --wait=false --field-selector spec.nodeName="
               + node);

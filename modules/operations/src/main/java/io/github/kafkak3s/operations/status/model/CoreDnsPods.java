@@ -19,6 +19,10 @@ public record CoreDnsPods(boolean isKnown, List<Pod> pods) {
    */
   public record Pod(String node, boolean isReady) {}
 
+  public boolean runsOn(String node) {
+    return pods.stream().anyMatch(pod -> pod.node().equals(node));
+  }
+
   /**
    * Returns a notice if the loss of one Kubernetes node would keep clients from resolving names.
    */

@@ -267,6 +267,11 @@ public record StatusContext(
         .or(() -> details.kubeletError(pod.name()));
   }
 
+  /** Returns the ready Kafka pods whose Kubernetes node did not respond to a query. */
+  public List<PodState> unreachablePods() {
+    return kafkaPods(pod -> kubeletError(pod).isPresent());
+  }
+
   /** Returns the log of a pod's running container, or an empty log if none is running. */
   public FailureLog log(PodState pod) {
     return pod.runningContainer().map(each -> log(pod, each, false)).orElse(new FailureLog(""));

@@ -25,13 +25,11 @@ public record DnsProblems(StatusContext context) {
         || !context.brokenLinks().isEmpty()) {
       return coreDns;
     }
-    List<String> unreachable =
-        context.kafkaPods(pod -> context.kubeletError(pod).isPresent()).stream()
-            .map(PodState::nodeName)
-            .filter(
-                node -> context.dns().pods().stream().anyMatch(pod -> pod.node().equals(node)))
-            .distinct()
-            .toList();
+    List<String> unreachable = context.unreachablePods().stream()
+        .map(PodState::nodeName)
+        .filter(context.dns()::runsOn)
+        .distinct()
+        .toList();
     if (!unreachable.isEmpty()) {
       return Optional.of(
           NetworkMessages.coreDnsOnUnreachableNode(NameLists.joinNames(unreachable)));

@@ -101,7 +101,7 @@ public record NodeProblems(StatusContext context, KafkaState kafka) {
    * a failed node.
    */
   private List<Problem> diagnoseUnreachableNodes() {
-    List<PodState> pods = context.kafkaPods(pod -> context.kubeletError(pod).isPresent());
+    List<PodState> pods = context.unreachablePods();
     if (pods.isEmpty()) {
       return List.of();
     }

@@ -45,7 +45,7 @@ public final class ProcessMessages {
         .withHelp(
             "check with \"timedatectl\" on " + node
                 + " that the clock is synchronized (docs/clocks.md)",
-            "Kafka starts by itself once the clocks agree");
+            "Kafka starts by itself once the clock is correct");
   }
 
   static Problem exited(
