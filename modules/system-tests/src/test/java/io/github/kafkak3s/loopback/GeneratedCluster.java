@@ -91,6 +91,7 @@ public final class GeneratedCluster implements AutoCloseable {
   private final Map<String, BareNode> nodes = new LinkedHashMap<>();
   private Cluster cluster;
   private Bundle bundle;
+  private List<YamlNode> objects;
   private LoopbackClient client;
   private volatile Process provisioning;
   private int logs;
@@ -168,6 +169,8 @@ public final class GeneratedCluster implements AutoCloseable {
             findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     bundle = compilation.bundles().get(0);
+    objects =
+        bundle.files().values().stream().map(GeneratedCluster::parseManifest).toList();
     cluster = ClusterResolver.resolve(
             compilation.files().get(bundle.directory()),
             Upgrades.NEWEST,
@@ -191,10 +194,7 @@ public final class GeneratedCluster implements AutoCloseable {
   }
 
   public List<YamlNode> objectsOfKind(String kind) {
-    return bundle.files().values().stream()
-        .map(GeneratedCluster::parseManifest)
-        .filter(object -> object.textAt("kind").equals(kind))
-        .toList();
+    return objects.stream().filter(object -> object.textAt("kind").equals(kind)).toList();
   }
 
   private static YamlNode parseManifest(String text) {
