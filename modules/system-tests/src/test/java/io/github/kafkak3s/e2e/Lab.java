@@ -69,9 +69,7 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
     node(CLIENT_NODE, "start");
     Wait.until(
         "the clients' node has joined", () -> !sh("kubectl cordon node-4").isEmpty());
-    if (!sh("kubectl get node node-4 -o jsonpath={.status.images}").contains("apache/kafka")) {
-      run("image load");
-    }
+    run("image load");
     if (!hasOneServer) {
       setServerCount(3);
     }

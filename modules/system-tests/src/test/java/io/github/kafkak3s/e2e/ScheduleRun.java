@@ -68,7 +68,7 @@ final class ScheduleRun {
       site.lab().run("addon crictl");
     }
     site.lab().setServerCount(1);
-    site.cluster().awaitRollout();
+    site.cluster().awaitRolloutWithoutJobs();
     StepRunner runner = new StepRunner(site, workload, injector, history);
     workload.start();
     runner.run(Step.parse("await-writes"));

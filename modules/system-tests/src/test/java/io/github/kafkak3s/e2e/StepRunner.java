@@ -132,7 +132,7 @@ final class StepRunner {
     observer.awaitWrites(commits.declaredPartitions());
     observer.readAllRecords();
     observer.runStatus();
-    site.cluster().awaitRollout();
+    site.cluster().awaitRolloutWithoutJobs();
     injector.markRecovered();
   }
 

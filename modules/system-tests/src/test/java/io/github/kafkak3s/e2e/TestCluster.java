@@ -382,6 +382,11 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    * rollout.
    */
   void awaitRollout() {
+    awaitReady("statefulsets,deployments,jobs,pods");
+  }
+
+  /** Like {@link #awaitRollout}, but ignores Jobs, which can fail during an outage. */
+  void awaitRolloutWithoutJobs() {
     awaitReady("statefulsets,deployments,pods");
   }
 
