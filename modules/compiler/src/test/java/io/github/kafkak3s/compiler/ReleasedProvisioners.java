@@ -27,6 +27,8 @@ import java.util.TreeMap;
 
 /** Reconstructs the committed jars and provisioner of fixtures that store only checksums. */
 final class ReleasedProvisioners {
+  private static final Map<String, OutputVersions> VERSIONS_BY_FIXTURE = new TreeMap<>();
+
   private ReleasedProvisioners() {}
 
   /**
@@ -81,12 +83,19 @@ final class ReleasedProvisioners {
 
   private static OutputVersions versionsOfFullFixture(ReleasedBundle released) throws IOException {
     String name = fullFixtureFor(released);
+    if (!VERSIONS_BY_FIXTURE.containsKey(name)) {
+      VERSIONS_BY_FIXTURE.put(name, readVersions(name));
+    }
+    return VERSIONS_BY_FIXTURE.get(name);
+  }
+
+  private static OutputVersions readVersions(String name) throws IOException {
     KafkaFile file = KafkaFileReader.read(
             "kafka.yaml", readFixtureFile(name + "/kafka.yaml"), new Findings())
         .orElseThrow()
         .get(0);
-    CommittedBundles committed =
-        ReleasedProjects.readCommittedBundles(released.directory().resolveSibling(name));
+    CommittedBundles committed = ReleasedProjects.readCommittedBundles(
+        CaseFiles.groupDirectory("released").resolve(name));
     return PreviousBundle.read(file, committed, Set.of()).versions().orElseThrow();
   }
 

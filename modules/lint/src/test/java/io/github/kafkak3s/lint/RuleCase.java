@@ -139,6 +139,9 @@ record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<
   }
 
   private static String stripMarkers(String file, String text, SortedSet<String> expected) {
+    if (!text.contains(LineEdits.EXPECTATION_MARKER)) {
+      return text;
+    }
     StringBuilder bare = new StringBuilder();
     int number = 1;
     for (String line : text.split("(?<=\n)")) {

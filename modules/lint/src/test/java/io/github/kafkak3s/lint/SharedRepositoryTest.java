@@ -90,6 +90,18 @@ class SharedRepositoryTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"x, 1", "x\", 3", "ü, 2", "€, 3", "😀, 4"})
+  void measuresLargeObjectsInBytesOfJson(String text, int bytes) throws IOException {
+    tree.write("kafka.yaml", kafka());
+    tree.write(
+        "fits.yaml", configMap(text.repeat(260_000 / bytes)).replace("settings", "kafka-fits"));
+    tree.write(
+        "large.yaml", configMap(text.repeat(264_000 / bytes)).replace("settings", "kafka-large"));
+
+    assertTrue(tree.findings("KK9019").matches("KK9019 \\w+ large.yaml"), tree.findings("KK9019"));
+  }
+
+  @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       false | containers | args: []
       false | containers | volumeMounts: [{name: settings, mountPath: /s}]

@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -53,11 +55,14 @@ class SchemaTest {
       if (APIS_WITHOUT_SCHEMA.contains(manifest.root().textAt("apiVersion"))) {
         continue;
       }
+      // Many kinds have the same schema in several releases.
+      Set<Schema> checked = new HashSet<>();
       for (Path release : listReleaseDirectories()) {
-        assertEquals(
-            List.of(),
-            validateManifest(release, manifest, manifest.text()),
-            release + " " + manifest.path());
+        Schema schema = schemaOf(release, manifest);
+        if (checked.add(schema)) {
+          assertEquals(
+              List.of(), validate(schema, manifest.text()), release + " " + manifest.path());
+        }
       }
     }
   }
@@ -71,7 +76,7 @@ class SchemaTest {
     String broken = statefulSet.text().replace("fieldPath:", "fieldpath:");
     assertNotEquals(statefulSet.text(), broken);
     for (Path release : listReleaseDirectories()) {
-      assertFalse(validateManifest(release, statefulSet, broken).isEmpty(), release.toString());
+      assertFalse(validate(schemaOf(release, statefulSet), broken).isEmpty(), release.toString());
     }
   }
 
@@ -90,16 +95,18 @@ class SchemaTest {
     }
   }
 
-  private List<String> validateManifest(Path release, Manifest manifest, String text)
-      throws IOException {
+  private Schema schemaOf(Path release, Manifest manifest) throws IOException {
     String apiVersion = manifest.root().textAt("apiVersion");
     String group = apiVersion.contains("/") ? apiVersion : "core/" + apiVersion;
     String kind = manifest.root().textAt("kind").toLowerCase(Locale.ROOT);
     String name = group.replace('/', '_') + "_" + kind + ".json";
     Path ofRelease = release.resolve(name);
     Path file = Files.exists(ofRelease) ? ofRelease : schemaDirectory().resolve(name);
-    Schema schema = schemasByText.computeIfAbsent(
+    return schemasByText.computeIfAbsent(
         Files.readString(file), json -> REGISTRY.getSchema(json, InputFormat.JSON));
+  }
+
+  private static List<String> validate(Schema schema, String text) {
     return schema.validate(text, InputFormat.YAML).stream()
         .map(Object::toString)
         .toList();

@@ -473,11 +473,12 @@ public final class YamlReader {
   }
 
   private static int[] codePoints(String text) {
-    int length = text.length();
+    char[] characters = text.toCharArray();
+    int length = characters.length;
     int[] codePoints = new int[length];
     int count = 0;
     for (int at = 0; at < length; at++) {
-      char c = text.charAt(at);
+      char c = characters[at];
       int codePoint = c;
       if (Character.isHighSurrogate(c)) {
         codePoint = text.codePointAt(at);

@@ -8,6 +8,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -70,16 +71,11 @@ public final class TooLargeToApply implements LintRule {
         size = size > MAX_BYTES ? size : addJsonSize(item, size + 1);
       }
     } else {
-      String text = node.textAt();
-      for (int i = 0; i < text.length(); i++) {
-        size += jsonBytesOf(text.charAt(i));
+      for (byte each : node.textAt().getBytes(StandardCharsets.UTF_8)) {
+        boolean isEscaped = (each >= 0 && each < ' ') || each == '"' || each == '\\';
+        size += isEscaped ? 2 : 1;
       }
     }
     return size;
-  }
-
-  private static int jsonBytesOf(int character) {
-    boolean isEscaped = character < ' ' || character == '"' || character == '\\';
-    return isEscaped ? 2 : character < 0x80 ? 1 : character < 0x800 ? 2 : 3;
   }
 }
