@@ -232,6 +232,15 @@ public final class LoopbackClient implements AutoCloseable {
     return nodes;
   }
 
+  /** Runs {@link AdminCommands}, and returns their output. */
+  public String administer(String... commands) throws IOException, InterruptedException {
+    StringBuilder output = new StringBuilder();
+    for (String[] line : sendRequest("administer", String.join("\t", commands))) {
+      output.append(String.join("\t", line)).append('\n');
+    }
+    return output.toString();
+  }
+
   /** Returns the cluster id that the brokers report. */
   public String clusterId() throws IOException, InterruptedException {
     return sendRequest("cluster-id").get(0)[0];

@@ -134,6 +134,8 @@ public final class LoopbackClientMain {
         printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.controllers");
       case "topic-options" ->
         printConfigs(ConfigResource.Type.TOPIC, request[1], "bootstrap.servers");
+      case "administer" ->
+        AdminCommands.runAll(List.of(request).subList(1, request.length), answers);
       case "nodes" -> printBrokers();
       case "cluster-id" -> printClusterId();
       default -> throw new IllegalArgumentException(request[0]);

@@ -95,8 +95,7 @@ final class DamageCases {
     List<ByteBuffer> original = batches("kafka-2", "holed-0");
     flipBit("kafka-0", "holed-0", 2, LENGTH);
     cluster.administer("move holed 0,1,2");
-    Polling.until(
-        () -> cluster.client().partitions("holed").get(0), each -> each.inSync().size() == 3);
+    cluster.awaitPartitions("holed", each -> each.inSync().size() == 3);
 
     assertContainsAll(
         run(1, "kafka-2", "verify"), "kafka-0: damaged", "kafka-1: damaged", "kafka-2: intact");
@@ -118,9 +117,7 @@ final class DamageCases {
     SyncedFiles.write(saved, "halted-0 " + topicId + " 0,1,2");
 
     Polling.until("the agent has restored the assignment", () -> !Files.exists(saved));
-    Polling.until(
-        () -> cluster.client().partitions("halted").get(0),
-        each -> each.inSync().size() == 3);
+    cluster.awaitPartitions("halted", each -> each.inSync().size() == 3);
     assertEquals(5, batches("kafka-0", "halted-0").size());
   }
 
@@ -130,8 +127,7 @@ final class DamageCases {
     flipBit("kafka-0", "last-0", 2, LENGTH);
     assertContainsAll(run(1, "kafka-0", "repair last-0"), "Nothing was changed", "backup");
     cluster.administer("move last 0,1");
-    Polling.until(
-        () -> cluster.client().partitions("last").get(0), each -> each.inSync().size() == 2);
+    cluster.awaitPartitions("last", each -> each.inSync().size() == 2);
 
     assertContainsAll(run(1, "kafka-0", "repair last-0"), "Nothing was changed", "backup");
     assertContainsAll(run(1, "kafka-0", "repair missing-0"), "There is no partition missing-0");

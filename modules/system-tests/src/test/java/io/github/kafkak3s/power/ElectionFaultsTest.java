@@ -11,13 +11,11 @@ import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
-import io.github.kafkak3s.loopback.LoopbackClient.Partition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -192,8 +190,8 @@ class ElectionFaultsTest {
       assertEquals(200, cluster.sumEndOffsets("queue"));
       BareNode.ProcessResult verification = cluster.runReplicasScript("kafka-0", "verify");
       assertEquals(0, verification.exitCode(), verification::toString);
-      awaitPartition(
-          cluster, "queue", each -> List.copyOf(each.replicas()).equals(List.of(0, 1, 2)));
+      cluster.awaitPartitions(
+          "queue", each -> List.copyOf(each.replicas()).equals(List.of(0, 1, 2)));
     }
 
     /** Follows the steps of docs/power-cut.md. The throttle stands for a large partition. */
@@ -229,7 +227,7 @@ class ElectionFaultsTest {
       cluster.boot("kafka-1");
       cluster.node("kafka-1").awaitLog(STARTED);
       cluster.administer("broker-config 1 leader.replication.throttled.rate 1000000000");
-      awaitPartition(cluster, "kept", each -> each.inSync().equals(Set.of(0, 1)));
+      cluster.awaitPartitions("kept", each -> each.inSync().equals(Set.of(0, 1)));
 
       assertEquals(40, cluster.sumEndOffsets("kept"));
     }
@@ -262,7 +260,7 @@ class ElectionFaultsTest {
 
       cluster.followRunbook("running-replicas.json", plan);
 
-      awaitPartition(cluster, "uneven", each -> each.inSync().equals(Set.of(0, 1)));
+      cluster.awaitPartitions("uneven", each -> each.inSync().equals(Set.of(0, 1)));
       assertEquals(5, cluster.sumEndOffsets("uneven"));
     }
 
@@ -289,7 +287,7 @@ class ElectionFaultsTest {
       cluster.boot("kafka-0", "kafka-1");
 
       assertFalse(round.get().contains("Elected"));
-      awaitPartition(cluster, "moved", each -> each.replicas().equals(Set.of(1, 2)));
+      cluster.awaitPartitions("moved", each -> each.replicas().equals(Set.of(1, 2)));
     }
   }
 
@@ -317,10 +315,5 @@ class ElectionFaultsTest {
     for (String partition : partitions) {
       cluster.node(pod).awaitEitherLogMessage(partition + " stays", "the leader of " + partition);
     }
-  }
-
-  private static void awaitPartition(
-      PoweredCluster cluster, String topic, Predicate<Partition> condition) {
-    Polling.until(() -> cluster.client().partitions(topic).get(0), condition);
   }
 }

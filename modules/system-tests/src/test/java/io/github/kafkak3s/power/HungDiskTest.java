@@ -60,9 +60,7 @@ class HungDiskTest {
       cluster.client().createTopic("shared", 3, 3);
 
       hung.awaitLog(SHUTDOWN);
-      Polling.until(
-          () -> cluster.client().partitions("shared"),
-          all -> all.stream().allMatch(each -> each.leader() > 0));
+      cluster.awaitPartitions("shared", each -> each.leader() > 0);
     }
   }
 

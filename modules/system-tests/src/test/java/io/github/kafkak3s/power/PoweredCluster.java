@@ -3,6 +3,7 @@ package io.github.kafkak3s.power;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.loopback.AdminCommands;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.InitContainer;
@@ -11,6 +12,7 @@ import io.github.kafkak3s.loopback.LoopbackClient.Partition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,8 +114,12 @@ final class PoweredCluster implements AutoCloseable {
     return this;
   }
 
-  /** Runs {@link AdminCommands} in a child JVM, and returns their output. */
+  /** Runs {@link AdminCommands}, and returns their output. */
   String administer(String... commands) throws IOException, InterruptedException {
+    return client().administer(commands);
+  }
+
+  private String administerInNewJvm(String... commands) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(AdminCommands.class.getName()));
     arguments.addAll(List.of(commands));
     BareNode.ProcessResult result = node("kafka-0").runMainClass("-Xmx96m", Map.of(), arguments);
@@ -126,7 +132,7 @@ final class PoweredCluster implements AutoCloseable {
    * ended.
    */
   Future<String> administerUntil(Callable<Boolean> condition, String... commands) {
-    FutureTask<String> output = new FutureTask<>(() -> administer(commands));
+    FutureTask<String> output = new FutureTask<>(() -> administerInNewJvm(commands));
     new Thread(output, "administrator").start();
     Polling.until(
         "the progress of " + List.of(commands), () -> condition.call() || output.isDone());
@@ -234,8 +240,16 @@ final class PoweredCluster implements AutoCloseable {
   }
 
   void awaitPartitions(Predicate<Partition> condition) throws IOException, InterruptedException {
+    awaitPartitions(TOPIC, condition);
+  }
+
+  void awaitPartitions(String topic, Predicate<Partition> condition)
+      throws IOException, InterruptedException {
     LoopbackClient client = client();
-    Polling.until(() -> client.partitions(TOPIC), all -> all.stream().allMatch(condition));
+    Polling.await("the partitions of " + topic)
+        // Each poll creates a Kafka client, which takes CPU time from the starting brokers.
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> client.partitions(topic), all -> all.stream().allMatch(condition));
   }
 
   /**

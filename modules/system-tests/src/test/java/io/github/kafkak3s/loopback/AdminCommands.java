@@ -1,4 +1,4 @@
-package io.github.kafkak3s.power;
+package io.github.kafkak3s.loopback;
 
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.PartitionState;
@@ -7,6 +7,7 @@ import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,33 +31,39 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The administrator's commands that {@code LoopbackClient} lacks. They run in a child JVM, which
- * can resolve the names of pods. A topic that they create has one partition.
+ * An administrator's commands, as lines of text. They run in a child JVM, which can resolve the
+ * names of pods. A topic that they create has one partition.
  */
 public final class AdminCommands {
   /** Starts each line of output that has the end offset of a partition. */
-  static final String END_OFFSET = "end offset ";
+  public static final String END_OFFSET = "end offset ";
 
   private static final long PAUSE_MILLIS = 200;
 
   private final Admin admin;
   private final Properties config;
+  private final PrintStream out;
 
-  private AdminCommands(Admin admin, Properties config) {
+  private AdminCommands(Admin admin, Properties config, PrintStream out) {
     this.admin = admin;
     this.config = config;
+    this.out = out;
   }
 
   /** The arguments are commands, whose words are separated by spaces. */
   public static void main(String[] commands) throws Exception {
+    runAll(List.of(commands), System.out);
+    System.exit(0);
+  }
+
+  static void runAll(List<String> commands, PrintStream out) throws Exception {
     Properties config = new Properties();
     config.put("bootstrap.servers", "kafka-bootstrap:9092");
     try (Admin admin = Admin.create(config)) {
       for (String command : commands) {
-        new AdminCommands(admin, config).run(command.split(" ", -1));
+        new AdminCommands(admin, config, out).run(command.split(" ", -1));
       }
     }
-    System.exit(0);
   }
 
   private void run(String[] words) throws Exception {
@@ -125,7 +132,7 @@ public final class AdminCommands {
         Thread.sleep(PAUSE_MILLIS);
       }
     } catch (ExecutionException rejected) {
-      System.out.println(rejected.getMessage());
+      out.println(rejected.getMessage());
     }
   }
 
@@ -199,7 +206,7 @@ public final class AdminCommands {
     while (!admin.listPartitionReassignments().reassignments().get().isEmpty()) {
       Thread.sleep(PAUSE_MILLIS);
     }
-    try (Elections elections = new Elections(metadata, config, new Log(System.out))) {
+    try (Elections elections = new Elections(metadata, config, new Log(out))) {
       elections.electBestRunning(offline);
       elections.restorePreferredLeaders();
     }
@@ -214,7 +221,7 @@ public final class AdminCommands {
           .partitionResult(id)
           .get()
           .offset();
-      System.out.println(END_OFFSET + end);
+      out.println(END_OFFSET + end);
     }
   }
 }
