@@ -15,6 +15,7 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
+    <tests.jit>@jit.options</tests.jit>
   </properties>
 
   <dependencies>

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Runs seeded sequences of events. tools/README.md describes the system properties. */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
@@ -37,20 +37,10 @@ class RandomSequencesTest {
       "RESTORE_BOTH,WRITE,REVOKE_USER,KILL_JOB,DELETE_TOPIC,REVERT,REMOVE_RESTORE,RUN_JOBS,DELETE_TOPIC,REVEAL_REPOSITORY,WRITE,LOSE_DISK");
 
   @Test
-  void noRandomSequenceBreaksAnInvariant() throws Exception {
-    assertInvariantsHold(selectedSequences());
-  }
-
-  @Test
-  @DisabledIfSystemProperty(named = PROPERTY + ".replay", matches = ".+")
-  void sequencesThatFoundBugsBreakNoInvariant() throws Exception {
-    assertInvariantsHold(REGRESSIONS);
-  }
-
-  private static void assertInvariantsHold(List<String> sequences) throws Exception {
+  void noSequenceBreaksAnInvariant() throws Exception {
     Path directory = Files.createTempDirectory(
         Files.createDirectories(Path.of("target", "sequences").toAbsolutePath()), "run-");
-    List<String> arguments = new ArrayList<>(sequences);
+    List<String> arguments = new ArrayList<>(selectedSequences());
     arguments.add(0, System.getProperty(PROPERTY + ".shrink", "false"));
     BrokerJvm.run(SequenceRunner.class, directory, arguments);
   }
@@ -61,8 +51,8 @@ class RandomSequencesTest {
       return List.of(replay.split("/"));
     }
     int first = Integer.getInteger(PROPERTY + ".seed", 1);
-    return IntStream.range(first, first + Integer.getInteger(PROPERTY, 2))
-        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)))
-        .toList();
+    Stream<String> random = IntStream.range(first, first + Integer.getInteger(PROPERTY, 2))
+        .mapToObj(seed -> Event.format(Event.randomSequence(seed, EVENTS)));
+    return Stream.concat(random, REGRESSIONS.stream()).toList();
   }
 }
