@@ -77,8 +77,6 @@ public record Detail(
   }
 
   private static String maskCredentials(String value) {
-    // The value may be a whole jar, on which the pattern is slow.
-    boolean mayMatch = value.indexOf('@') >= 0 || value.indexOf('?') >= 0;
-    return mayMatch ? URL_CREDENTIALS.matcher(value).replaceAll("***") : value;
+    return URL_CREDENTIALS.matcher(value).replaceAll("***");
   }
 }

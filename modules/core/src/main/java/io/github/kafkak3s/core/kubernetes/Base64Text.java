@@ -1,6 +1,5 @@
 package io.github.kafkak3s.core.kubernetes;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Validates base64 like the API server: Go's padded standard encoding, ignoring line breaks. */
@@ -41,8 +40,8 @@ public final class Base64Text {
   /** Returns the number of bytes that valid base64 text decodes to. */
   public static long decodedLength(String text) {
     long characters = 0;
-    for (byte each : text.getBytes(StandardCharsets.ISO_8859_1)) {
-      characters += countIfBase64((char) each);
+    for (int i = 0; i < text.length(); i++) {
+      characters += countIfBase64(text.charAt(i));
     }
     return characters * 3 / 4;
   }

@@ -473,12 +473,11 @@ public final class YamlReader {
   }
 
   private static int[] codePoints(String text) {
-    char[] characters = text.toCharArray();
-    int length = characters.length;
+    int length = text.length();
     int[] codePoints = new int[length];
     int count = 0;
     for (int at = 0; at < length; at++) {
-      char c = characters[at];
+      char c = text.charAt(at);
       int codePoint = c;
       if (Character.isHighSurrogate(c)) {
         codePoint = text.codePointAt(at);
