@@ -78,7 +78,7 @@ class UpgradeMojoTest extends GitProjectCases {
 
   @Test
   void warnsThatDefaults12CanLoseRecords() throws Exception {
-    copyReleasedCase("partial-failures");
+    copyReleasedCase("dns-outages");
 
     run(check);
 

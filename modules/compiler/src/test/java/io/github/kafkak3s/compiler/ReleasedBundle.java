@@ -79,7 +79,8 @@ record ReleasedBundle(String name, Level level) {
         Level.LIVE_READINESS;
       case "limits", "power-cut" -> Level.OVERLOAD_PROTECTION;
       case "lost-server", "synced-restore" -> Level.DISK_FAILURES;
-      case "declared-volumes", "partial-failures" -> Level.DNS_OUTAGES;
+      case "declared-volumes", "dns-outages" -> Level.DNS_OUTAGES;
+      case "clock-safe-backups", "partial-failures" -> Level.PARTIAL_FAILURES;
       default -> Level.INITIAL;
     };
     return level == whole && Files.exists(directory().resolve("deploy/images.txt"));

@@ -54,7 +54,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - kafka=f83b4694fa
+            - kafka=a45bcdc39b
           resources:
             requests:
               cpu: 20m

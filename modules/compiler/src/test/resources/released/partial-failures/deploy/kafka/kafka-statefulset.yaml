@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/rollout: f83b4694fa
-    kafka-k3s/defaults: "12"
+    kafka-k3s/rollout: a45bcdc39b
+    kafka-k3s/defaults: "13"
 spec:
   serviceName: kafka
   replicas: 3
@@ -129,7 +129,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -XX:TieredStopAtLevel=1
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -XX:TieredStopAtLevel=1
             - CLASSPATH=/etc/kafka-k3s/node.jar
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
@@ -221,6 +221,8 @@ spec:
                   name: kafka-node-program
               - configMap:
                   name: kafka-node-program.2
+              - configMap:
+                  name: kafka-node-program.3
         - name: logs
           emptyDir:
             sizeLimit: 128Mi

@@ -7,6 +7,7 @@ resources:
   - kafka-namespace.yaml
   - kafka-networkpolicy.yaml
   - kafka-node-program.2-configmap.yaml
+  - kafka-node-program.3-configmap.yaml
   - kafka-node.jar-configmap.yaml
   - kafka-poddisruptionbudget.yaml
   - kafka-provision-configmap.yaml

@@ -2,17 +2,20 @@ package io.github.kafkak3s.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.faults.schedule.Schedule;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The lab with a cluster that Flux has deployed for the fault test. */
 final class FaultSite {
   private static final String CHECKLIST = "checklist";
   private static final String BLOCKED_AT_FIRST = "blocked-at-first";
   private static final String RELEASED = "released/";
+  private static final Pattern NAMESPACE = Pattern.compile("namespace: ([a-z0-9-]+)");
 
   private final String name;
   private final TestCluster cluster;
@@ -22,10 +25,19 @@ final class FaultSite {
   private int runs;
 
   /** Takes {@code checklist}, {@code released/<case>}, or the name of a file in faults/clusters. */
-  FaultSite(String name) {
+  FaultSite(String name) throws IOException {
     this.name = name;
-    this.cluster = TestCluster.inNamespace("drill-" + name.replace(RELEASED, ""));
+    this.cluster = TestCluster.inNamespace(namespaceOf(name));
     this.lab = Lab.withOneServer(cluster);
+  }
+
+  /** A released bundle cannot be generated again, so it keeps the namespace of its kafka.yaml. */
+  private static String namespaceOf(String name) throws IOException {
+    if (!name.startsWith(RELEASED)) {
+      return "drill-" + name;
+    }
+    String file = Files.readString(CaseFiles.groupDirectory(name).resolve("kafka.yaml"));
+    return NAMESPACE.matcher(file).results().findFirst().orElseThrow().group(1);
   }
 
   void deploy() throws IOException {
