@@ -11,7 +11,7 @@ metadata:
     kafka-k3s/cluster: orders
   annotations:
     kafka-k3s/rollout: 4c738e675c
-    kafka-k3s/defaults: "13"
+    kafka-k3s/defaults: "14"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true

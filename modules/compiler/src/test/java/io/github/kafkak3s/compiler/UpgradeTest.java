@@ -18,7 +18,9 @@ import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.core.yaml.YamlReader;
@@ -96,6 +98,17 @@ class UpgradeTest {
     assertEquals(to, cluster.versions().level().number());
     assertEquals(from, cluster.versions().initialLevel().number());
     assertEquals(from != 6, UpgradeNotes.limitations(cluster).isEmpty());
+  }
+
+  /** Defaults version 13 was released with a newer backup program, but no newer provisioner. */
+  @Test
+  void unchangedProvisionerKeepsItsVersionBesideNewerBackupProgram() throws IOException {
+    writeReleasedProject(new ReleasedBundle("clock-safe-backups", Level.PARTIAL_FAILURES), project);
+
+    Cluster cluster = compileProject(project).clusters().values().iterator().next();
+
+    assertEquals(ProgramVersion.REMEMBERED_PEERS, cluster.versions().provisioner());
+    assertEquals(ProgramVersion.PEER_CHECKS, cluster.versions().ofJars(BundledProgram.BACKUP));
   }
 
   @Test

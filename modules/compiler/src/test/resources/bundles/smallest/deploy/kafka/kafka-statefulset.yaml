@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "13"
+    kafka-k3s/defaults: "14"
 spec:
   serviceName: kafka
   replicas: 3

@@ -118,6 +118,10 @@ public final class VersionReader {
     if (program == null) {
       return Upgrades.NEWEST.provisioner();
     }
+    // The backup program can have changed in a later release than the provisioner.
+    if (Upgrades.NEWEST.provisioner().isBefore(program.version())) {
+      return Upgrades.NEWEST.provisioner();
+    }
     return program.version() == ProgramVersion.JOB
         ? ProgramVersion.INIT_CONTAINER
         : program.version();

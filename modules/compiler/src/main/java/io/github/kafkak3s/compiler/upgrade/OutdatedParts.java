@@ -76,13 +76,8 @@ public record OutdatedParts(Cluster cluster) {
     };
   }
 
+  /** Returns whether lacking a feature can affect this cluster, if it uses the feature's part. */
   private boolean needs(Feature feature) {
-    if (feature.concern() == Feature.Concern.ACCESS) {
-      return cluster.managesUsers();
-    }
-    if (feature.concern() == Feature.Concern.RECORDS && feature.part() == Part.PROVISIONER) {
-      return !cluster.topics().isEmpty();
-    }
     int nodes = cluster.nodes().size();
     return switch (feature) {
       case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES, DISK_LINEAGE -> nodes > 1;
@@ -114,7 +109,54 @@ public record OutdatedParts(Cluster cluster) {
       case CERTIFICATE_RELOAD -> cluster.security().isPresent();
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
       case POLICY_KEEPS_VOLUMES_BOUND -> cluster.hasAdmissionPolicy();
-      default -> true;
+      case CONTINUOUS_PROVISIONER, MANUAL_LOCKOUTS, DECLARED_RESTRICTIONS -> cluster.managesUsers();
+      case RETENTION_REQUESTS, GUARDED_DELETIONS, HELD_CLEANUP_POLICY, PERMANENT_RECEIPTS ->
+        !cluster.topics().isEmpty();
+      case STABLE_ANTI_AFFINITY,
+          SAFER_STARTUP,
+          FORMAT_SCRIPT_OUTSIDE_CHECKSUM,
+          NO_SYSTEM_NAMESPACES,
+          RETENTION_BY_DISK_SIZE,
+          NO_PROVISIONING_JOB,
+          QUORUM_GROWTH,
+          FORMAT_GUARD,
+          NO_READINESS_SCRIPT,
+          CONFIG_COPY,
+          APPENDED_PATCH_VARIABLES,
+          UNATTENDED_DISK_REPLACEMENT,
+          PROGRAM_CONFIG_MAPS,
+          HOST_NETWORK_CLIENTS,
+          SHARED_KUBERNETES_NODES,
+          CLIENT_LIMITS,
+          RESERVED_TOKEN_NAMES,
+          JVM_RECOVERY,
+          USAGE_METRICS,
+          SYNCED_FORMAT,
+          SYNC_BEFORE_ACKNOWLEDGING,
+          ABILITIES_IN_JAR_HEADERS,
+          SCRUBBING,
+          PEER_CHECKS,
+          OPTIONAL_RECOVERY,
+          AGENT_HEALTH,
+          PROVISIONER_DEPLOYMENT,
+          REPLICA_MOVES,
+          PROVISIONER_LIVENESS,
+          ACCESS_ALERT,
+          REVOCATIONS_WHILE_PAUSED,
+          NAME_SECTIONS,
+          SIMULTANEOUS_BACKUPS,
+          BACKUP_VERIFICATION,
+          STRICT_BACKUPS,
+          LAST_BACKUP_KEPT,
+          REPLACEABLE_BACKUP_JOBS,
+          RESTORED_RECORDS_KEPT,
+          SYNCED_RESTORE,
+          CLOCK_SAFE_BACKUPS,
+          STUCK_JOB_DELETION,
+          STUCK_JOB_GRACE_PERIOD,
+          POLICY_FINALIZER,
+          POLICY_REQUIRES_DRAIN,
+          IGNORED_OLD_VOLUMES -> true;
     };
   }
 

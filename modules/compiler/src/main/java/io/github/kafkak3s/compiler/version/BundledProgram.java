@@ -23,7 +23,6 @@ public enum BundledProgram {
   NODE(
       "node",
       Part.NODE_JAR,
-      ProgramVersion.PEER_CHECKS,
       "runs in Kafka's pods, with access to their disks",
       "decide whether a controller may format an empty disk, and repair its quorum state",
       "hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions",
@@ -37,7 +36,6 @@ public enum BundledProgram {
   PROVISION(
       "provision",
       Part.PROVISIONER,
-      ProgramVersion.REMEMBERED_PEERS,
       "is the provisioner, with full access to Kafka's Admin API",
       "create, change and delete topics, users, ACLs, quotas and group settings",
       "move replicas and leaders, and unregister removed brokers",
@@ -46,7 +44,6 @@ public enum BundledProgram {
   BACKUP(
       "backup",
       Part.BACKUP,
-      ProgramVersion.PEER_CHECKS,
       "runs in the backup and restore Jobs, with access to Kafka and to the brokers' disks",
       "copy records to the backup repository with restic",
       "verify backups, and delete expired backups",
@@ -55,7 +52,6 @@ public enum BundledProgram {
   RESTARTER(
       "restarter",
       Part.RESTARTER,
-      ProgramVersion.MEMORY,
       "calls the Kubernetes API, and does not connect to Kafka",
       "evict or delete outdated Kafka pods",
       "delete backup Jobs that cannot start");
@@ -99,19 +95,12 @@ public enum BundledProgram {
 
   private final String packageName;
   private final Part part;
-  private final ProgramVersion builtVersion;
   private final String access;
   private final String abilities;
 
-  BundledProgram(
-      String packageName,
-      Part part,
-      ProgramVersion builtVersion,
-      String access,
-      String... abilities) {
+  BundledProgram(String packageName, Part part, String access, String... abilities) {
     this.packageName = packageName;
     this.part = part;
-    this.builtVersion = builtVersion;
     this.access = access;
     this.abilities = String.join("\n", abilities);
   }
@@ -120,9 +109,12 @@ public enum BundledProgram {
     return part;
   }
 
-  /** Returns the version of the {@link #jars}, which is the version that last changed them. */
+  /**
+   * Returns the version of the {@link #jars}: the version in which they were released, or else the
+   * newest version.
+   */
   ProgramVersion builtVersion() {
-    return builtVersion;
+    return ReleasedJars.releasedVersionOf(this, jar()).orElseGet(Upgrades::newestProgramVersion);
   }
 
   public String packageName() {

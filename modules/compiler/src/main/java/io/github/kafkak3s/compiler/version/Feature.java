@@ -171,6 +171,9 @@ public enum Feature {
           "Kafka restarts after its clock has stepped back, unless spec.automaticRecovery is false.")
       .fixes("After a controller's clock steps back, the quorum may not fail over.")),
   OPTIONAL_RECOVERY(pods(Level.PARTIAL_FAILURES)),
+  AGENT_HEALTH(pods(Level.AGENT_HEALTH)
+      .effect("The agent in the Kafka pods reports its own failures.")
+      .fixes("A task of the agent can fail unnoticed.")),
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),

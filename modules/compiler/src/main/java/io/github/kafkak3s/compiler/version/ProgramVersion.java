@@ -38,7 +38,10 @@ public enum ProgramVersion implements Version {
   REMEMBERED_PEERS,
 
   /** The agents compare their logs and clocks, and backups survive a wrong clock. */
-  PEER_CHECKS;
+  PEER_CHECKS,
+
+  /** The agent reports its own failures. */
+  AGENT_HEALTH;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];

@@ -70,6 +70,11 @@ public final class ReleasedJars {
     if (program.jars().contains(jar) || isEmbeddedNodeJar) {
       return Optional.of(program.builtVersion());
     }
+    return releasedVersionOf(program, jar);
+  }
+
+  /** Returns the first version in which a jar was released, or empty if it is unreleased. */
+  static Optional<ProgramVersion> releasedVersionOf(BundledProgram program, Jar jar) {
     return DIGESTS.keySet().stream()
         .filter(release -> release.program() == program)
         .filter(release -> jar.sha256().equals(DIGESTS.get(release).get(jar.fileName())))

@@ -25,6 +25,10 @@ public final class Upgrades {
         true);
   }
 
+  static ProgramVersion newestProgramVersion() {
+    return last(ProgramVersion.values());
+  }
+
   public static boolean isOutdated(OutputVersions versions, Part part) {
     return !versions.of(part).equals(NEWEST.of(part));
   }

@@ -3,8 +3,12 @@ package io.github.kafkak3s.compiler.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,8 +16,7 @@ class ReleasedJarsTest {
   @ParameterizedTest
   @EnumSource(BundledProgram.class)
   void programGetsNewVersionExactlyWhenItsJarsChange(BundledProgram program) {
-    Map<String, String> built = program.jars().stream()
-        .collect(Collectors.toMap(BundledProgram.Jar::fileName, BundledProgram.Jar::sha256));
+    Map<String, String> built = digestsOf(program);
     ReleasedJars.DIGESTS.forEach((release, digests) -> {
       if (release.program() == program && digests.equals(built)) {
         assertEquals(release.version(), program.builtVersion());
@@ -23,8 +26,29 @@ class ReleasedJarsTest {
       assertTrue(
           ReleasedJars.DIGESTS.keySet().stream()
               .allMatch(release -> release.version().isBefore(program.builtVersion())),
-          program.fileName()
-              + " has changed. Give it an unreleased ProgramVersion in BundledProgram");
+          program.fileName() + " has changed. Add a constant to ProgramVersion");
     }
+  }
+
+  @Test
+  void changedNodeJarHasAnUnreleasedDefaultsVersion() {
+    boolean isJarReleased = ReleasedJars.DIGESTS.containsValue(digestsOf(BundledProgram.NODE));
+    boolean isLevelReleased = ReleasedJars.DIGESTS.keySet().stream()
+        .anyMatch(release -> release.newestLevel() == Upgrades.NEWEST.level());
+
+    assertTrue(isJarReleased || !isLevelReleased, "node.jar has changed. Add a constant to Level");
+  }
+
+  /** Defaults versions are compared both by their numbers and by their order. */
+  @Test
+  void defaultsVersionsAreNumberedInTheirOrder() {
+    List<Integer> numbers = Stream.of(Level.values()).map(Level::number).toList();
+
+    assertEquals(IntStream.rangeClosed(1, numbers.size()).boxed().toList(), numbers);
+  }
+
+  private static Map<String, String> digestsOf(BundledProgram program) {
+    return program.jars().stream()
+        .collect(Collectors.toMap(BundledProgram.Jar::fileName, BundledProgram.Jar::sha256));
   }
 }
