@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the tests that the scripts select by name with the existing tests and with the manual.
+ * Compares the tests that the scripts select by name with the existing tests and their inventory.
  */
 class WorkflowTest {
   private static final String WORKFLOW = ".github/workflows/build.yml";
@@ -46,25 +46,25 @@ class WorkflowTest {
   }
 
   @Test
-  void manualListsEveryEndToEndClassAndSchedule() throws IOException {
+  void inventoryListsEveryEndToEndClassAndSchedule() throws IOException {
     Set<String> unlisted = new TreeSet<>(endToEndClasses());
     unlisted.addAll(Schedule.names());
-    unlisted.removeAll(testsInManual().keySet());
-    assertEquals(Set.of(), unlisted, "Update the table in docs/compatibility.md");
+    unlisted.removeAll(testsInInventory().keySet());
+    assertEquals(Set.of(), unlisted, "Update the table in tools/test-inventory.md");
   }
 
   @Test
-  void manualClaimsEveryCommitExactlyForTestsThatCiRuns() throws IOException {
-    for (Map.Entry<String, String> test : testsInManual().entrySet()) {
+  void inventoryClaimsEveryCommitExactlyForTestsThatCiRuns() throws IOException {
+    for (Map.Entry<String, String> test : testsInInventory().entrySet()) {
       assertEquals(
           runsInCi(test.getKey()) ? "every commit" : "on request", test.getValue(), test.getKey());
     }
   }
 
   /** Returns the frequency that the table claims for each test, schedule and script. */
-  private static Map<String, String> testsInManual() throws IOException {
+  private static Map<String, String> testsInInventory() throws IOException {
     Map<String, String> tests = new TreeMap<>();
-    Matcher row = ROW.matcher(read("docs/compatibility.md"));
+    Matcher row = ROW.matcher(read("tools/test-inventory.md"));
     while (row.find()) {
       List<String> names = Pattern.compile("`([^`]+)`")
           .matcher(row.group(2))
