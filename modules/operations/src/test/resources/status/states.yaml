@@ -2874,6 +2874,118 @@ log: |
   [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-2/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
   org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
 ---
+state: held broker, while the first replica is on a node that is down and its pod looks started
+bundle: smallest
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+changes:
+  Node/node-1: {status: {conditions: [{type: Ready, status: "Unknown", lastTransitionTime: "2026-12-20T18:41:00Z", message: Kubelet stopped posting node status.}]}}
+  Pod/kafka-0: {status: {conditions: [{type: Ready, status: "False"}], containerStatuses: [{name: kafka, started: true, state: {running: {startedAt: "2026-12-20T18:34:11Z"}}}]}}
+usage: {kafka-1: hook.log-comparison=1, kafka-2: hold.SHORT_LOG.t-0=1 holdSeconds.SHORT_LOG=200}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: held broker with older defaults, while the first replica is ready on a node that does not respond
+bundle: smallest
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+unreachable: [kafka-0]
+usage: {kafka-2: hold.SHORT_LOG.t-0=1}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: election that waits for a held broker
+bundle: smallest
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+changes: {Pod/kafka-0: {metadata: {deletionTimestamp: "2026-12-20T18:46:00Z"}}}
+usage: {kafka-1: hook.log-comparison=1 election.HELD_REPLICA.t-0=1, kafka-2: hold.SHORT_LOG.t-0=1 holdSeconds.SHORT_LOG=200}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: broker that has just been held without automatic recovery, with all nodes back
+bundle: smallest
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage:
+  kafka-0: automaticRecovery=0 hook.log-comparison=1
+  kafka-2: automaticRecovery=0 age=5 hold.SHORT_LOG.t-0=1 holdSeconds.SHORT_LOG=15
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: new disk with the start of its hold, after a restart by the startup probe
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}, restartCount: 1, lastState: {terminated: {exitCode: 143}}}
+usage: {kafka-2: newDisk.waiting=1 holdSeconds.NEW_DISK=200}
+---
+state: brokers that compare their logs after a slow load
+bundle: smallest
+at: [kafka-1, kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage:
+  kafka-1: hold.COMPARING=1 holdSeconds.COMPARING=20 failing.replica-report=240
+  kafka-2: hold.COMPARING=1 holdSeconds.COMPARING=5 failing.replica-report=130
+---
+state: disk of another installation, with an override
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-2: hold.FOREIGN_DISK.kafka-0=1 holdSeconds.FOREIGN_DISK=290}
+---
+state: only broker held for damage, with an override
+bundle: single
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {dev-0: scrub.completed=0 hold.DAMAGE=1 holdSeconds.DAMAGE=290 damage.TIME_INDEX.t-0=0}
+---
+state: clock that is far ahead, with an override
+at: [kafka-2]
+kafka: {started: false, state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+usage: {kafka-2: time=1800384300 age=0 clock.held=1 holdSeconds.CLOCK=290 clock.offsetMillis.kafka-0.kafka=2592000000}
+---
+state: damage in a terminating pod
+bundle: smallest
+changes: {Pod/kafka-2: {metadata: {deletionTimestamp: "2026-12-20T18:46:00Z"}}}
+usage: {kafka-2: scrub.completed=0 damage.BATCH.t-0=96}
+---
+state: broker that is unready while it repairs its replica, and whose clock has stepped back
+bundle: smallest
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+usage: {kafka-2: scrub.completed=0 damage.BATCH.t-0=96 repair.t-0=1 automaticRecovery=0 clock.steppedBackMillis=60000}
+---
+state: broker that is unready while it repairs its replica
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+log: "[2026-12-20 18:31:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 repairs its replica of t-0"}]
+usage: {kafka-2: scrub.completed=0 damage.BATCH.t-0=96 repair.t-0=1}
+---
+state: repair that only the readiness probe shows
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:30:00Z"}}}
+log: "[2026-12-20 18:31:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 repairs its replica of t-0"}]
+---
+state: failing tasks and missed hooks
+usage:
+  kafka-0: failing.scrubber=600 hook.log-comparison=0 hook.index-check=0 hook.transaction-markers=1
+  kafka-1: failing.scrubber=130 hook.log-comparison=0 hook.transaction-markers=0 hook.of-a-later-release=0
+---
+state: offline partition while the log comparison is off
+bundle: smallest
+at: [kafka-2]
+unscheduled: "0/3 nodes are available: 1 node(s) were unschedulable."
+usage: {kafka-0: hook.log-comparison=0}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: recovery that has cut off a tail of zeros
+at: [kafka-0]
+log: |
+  [2026-12-20 18:44:58,000] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-0/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
+  org.apache.kafka.common.errors.CorruptRecordException: Found record size 0 smaller than minimum record overhead (14) in file /var/lib/kafka/data/kraft/t-0/00000000000000000000.log.
+---
+state: container that is killed after a recovery that has cut off a torn segment
+at: [kafka-2]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137}}}
+log: |
+  [2026-12-20 18:44:34,273] WARN Found invalid messages in log segment /var/lib/kafka/data/kraft/t-0/00000000000000000000.log at byte offset 1574. (org.apache.kafka.storage.internals.log.LogSegment)
+  org.apache.kafka.common.errors.CorruptRecordException: Record is corrupt (stored crc = 1072396978, computed crc = 2332983261)
+---
 state: CoreDNS replica on a failed node that Kubernetes has not noticed yet
 unreachable: [kafka-2]
 dns: [node-2, node-3]

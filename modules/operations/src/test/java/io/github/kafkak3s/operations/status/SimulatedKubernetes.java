@@ -500,6 +500,9 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   @Override
   public QueryResult usageReport(String pod) {
+    if (isUnreachable(pod)) {
+      return QueryResult.failure("Error from server: error dialing backend");
+    }
     String report = stateValue("usage") == null ? "" : stateValue("usage").textAt(pod);
     return new QueryResult(
         "time=" + queryTime().orElseThrow().getEpochSecond() + "\n" + report.replace(' ', '\n'),

@@ -11,6 +11,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.report.JsonReport;
+import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -333,6 +334,24 @@ class TopicsAndUsersTest {
     }
     assertReport(
         "unreachable", JsonReport.ofUnreachableCluster(declared, Problem.error("No route")));
+  }
+
+  @Test
+  void jsonReportListsHoldsWithTheirStart() throws Exception {
+    Status status = cluster(
+            SimulatedStates.loadCommittedManifests("smallest"),
+            "usage: {kafka-0: clock.held=1 holdSeconds.CLOCK=50 age=10, kafka-1: newDisk.waiting=1}")
+        .status();
+    String json = status.json().write(status.problems());
+
+    assertReport("error", json);
+    assertEquals(
+        List.of("clock 2026-12-20T18:44:00Z", "new-disk unknown"),
+        YamlNodes.parse(json).itemsAt("pods").stream()
+            .flatMap(pod -> pod.itemsAt("holds").stream())
+            .map(hold -> hold.textAt("reason") + " "
+                + Timestamps.parse(hold.textAt("since")).map(Object::toString).orElse("unknown"))
+            .toList());
   }
 
   private static void assertReport(String result, String json) throws IOException {

@@ -24,6 +24,11 @@ public record Advice(StatusContext context) {
   public static final String RENEWAL_ADVICE =
       "renew the certificate (docs/security.md, \"Renewal\")";
 
+  /** A line of the help for a wrong clock. Once it runs, chrony corrects at most 1 s in 12. */
+  public static final String STEP_CHRONY =
+      "if a machine with a wrong clock uses chrony, also run \"sudo chronyc makestep\" there. Otherwise, chrony"
+          + " takes many hours to correct a large offset";
+
   /** A sentence of the help for pods that reload their certificates. */
   public static final String NO_RESTART_HINT =
       "the pods load it within two minutes, without a restart";

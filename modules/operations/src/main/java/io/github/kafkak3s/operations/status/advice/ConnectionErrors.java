@@ -19,7 +19,9 @@ public final class ConnectionErrors {
           "NotBefore: (.*?)(?: for configuration.*)?$",
           (error, match) -> Problem.error("The certificate of Kafka is not valid before "
                   + match.group(1) + ", so the clock of a Kubernetes node is probably wrong")
-              .withHelp("check and correct the clocks of the Kubernetes nodes")
+              .withHelp(
+                  "check and correct the clocks of the Kubernetes nodes (docs/clocks.md)",
+                  Advice.STEP_CHRONY)
               .withRule("KK5020")
               .withQuotedValues(match.group(1))),
       KnownError.of(

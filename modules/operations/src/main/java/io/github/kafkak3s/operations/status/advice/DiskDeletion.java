@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.advice;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.operations.status.model.AgentFindings;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
@@ -86,9 +87,7 @@ public record DiskDeletion(StatusContext context) {
       lines.add(deletionOf(brokers) + " can lose the newest records of "
           + NameLists.nounWithNames("partition", Partition.names(surviving))
           + ", because the replicas on other brokers are not in sync. " + KEEP_RECORDS_ADVICE);
-      if (!context.committed().protectsNewDisks()) {
-        lines.add(erasureWarning(context.committed()));
-      }
+      lines.add(erasureWarning());
     }
     List<String> damaged = context.podNames(
         pod -> !pods.contains(pod.name()) && !context.findings(pod).damage().isEmpty());
@@ -100,10 +99,22 @@ public record DiskDeletion(StatusContext context) {
     return Help.lines(lines);
   }
 
-  /** Returns the warning for a cluster whose brokers start with an empty disk at once. */
-  public static String erasureWarning(CommittedManifests committed) {
+  /**
+   * Returns the warning for a cluster whose brokers start with an empty disk at once, or an empty
+   * string if they wait. A missed hook turns off the protection that the manifests promise.
+   */
+  public String erasureWarning() {
+    CommittedManifests committed = context.committed();
     String warning = "do not let a broker start with an empty disk now. Kafka can elect it, and"
         + " the other brokers then erase their replicas";
+    if (committed.protectsNewDisks()) {
+      List<String> unprotected = context.podNames(
+          pod -> context.findings(pod).missedHooks().contains(AgentFindings.LOG_COMPARISON_HOOK));
+      return unprotected.isEmpty()
+          ? ""
+          : Help.sentences(
+              "the log comparison is off in " + NameLists.joinNames(unprotected), warning);
+    }
     return committed.isGenerated()
         ? Help.sentences(
             warning,

@@ -281,6 +281,10 @@ public record PodDeletion(StatusContext context) {
     if (pod.isFailing()) {
       return Optional.empty();
     }
+    List<String> repairs = context.findings(pod).partitionsUnderRepair();
+    if (!repairs.isEmpty()) {
+      return Optional.of("it is repairing " + NameLists.nounWithNames("partition", repairs));
+    }
     boolean isStarting = pod.runningContainer().isPresent()
         ? !context.isOlderThan(pod.runningSince(), NORMAL_STARTUP_MINUTES)
         : context.wasCreatedWithin(pod.object(), NORMAL_STARTUP_MINUTES);

@@ -19,6 +19,12 @@ public record ReplicaRepair(StatusContext context) {
 
   /** Returns how to repair the replicas that are damaged in a pod. */
   public String forDamage(PodState pod, List<String> partitions) {
+    if (!new PodCommands(context).canRunIn(pod)) {
+      return Help.lines(
+          KEEP_DISKS,
+          "once " + pod.name()
+              + " is running again, run the status goal, which prints how to repair the damage");
+    }
     if (!context.findings(pod).verifiesDisks()) {
       return Help.lines(KEEP_DISKS, MANUAL_REPAIR);
     }
@@ -55,18 +61,15 @@ public record ReplicaRepair(StatusContext context) {
   }
 
   private Optional<String> verifyCommand(List<String> excludedPods) {
-    return context
-        .kafkaPods(pod -> pod.isServing()
-            && context.committed().isBrokerPod(pod.name())
-            && !excludedPods.contains(pod.name())
-            && context.findings(pod).verifiesDisks())
-        .stream()
-        .findFirst()
-        .map(pod -> command(pod, "verify"));
+    return new PodCommands(context)
+        .runningBrokers().stream()
+            .filter(pod ->
+                !excludedPods.contains(pod.name()) && context.findings(pod).verifiesDisks())
+            .findFirst()
+            .map(pod -> command(pod, "verify"));
   }
 
   private String command(PodState pod, String arguments) {
-    return context.kubectlCommand(
-        "exec " + pod.name() + " -c kafka -- sh /tmp/replicas " + arguments);
+    return new PodCommands(context).exec(pod, "sh /tmp/replicas " + arguments).orElseThrow();
   }
 }

@@ -23,7 +23,7 @@ enum Check {
   CLIENT_CONNECTION(ExplainedBy.SAME_RULE),
   MISSING_VOTERS(ExplainedBy.NOTHING),
   LOST_DISKS(ExplainedBy.NOTHING),
-  NEW_DISKS(ExplainedBy.NOTHING),
+  HELD_BROKERS(ExplainedBy.NOTHING),
   HUNG_DISKS(ExplainedBy.NOTHING),
   MISSING_PODS(ExplainedBy.NOTHING),
   /** Skips the pods for which an earlier check has found a problem that is as severe. */
@@ -66,6 +66,9 @@ enum Check {
   UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
   EXCESS_ACCESS(ExplainedBy.NOTHING),
   CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE),
+  MISSED_HOOKS(ExplainedBy.NOTHING),
+  /** Comes after every possible cause, and so hides none. */
+  FAILING_TASKS(ExplainedBy.NOTHING),
   FEATURES(ExplainedBy.NOTHING),
   SURVIVING_DISKS(ExplainedBy.NOTHING),
   CORRECTIONS(ExplainedBy.NOTHING),

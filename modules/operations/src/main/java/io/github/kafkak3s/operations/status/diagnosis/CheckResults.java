@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis;
 
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -31,8 +32,8 @@ final class CheckResults {
   }
 
   /**
-   * Returns the problems that no other problem explains, with duplicates merged and info-level
-   * problems last.
+   * Returns the problems that no other problem explains, with duplicates merged. Info-level
+   * problems and possible consequences come last.
    */
   List<Problem> causesFirst() {
     List<Problem> found = new ArrayList<>();
@@ -48,7 +49,8 @@ final class CheckResults {
     Map<String, Problem> byCause = new LinkedHashMap<>();
     found.forEach(each -> byCause.merge(each.cause(), each, Problem::merge));
     return byCause.values().stream()
-        .sorted(Comparator.comparing(Problem::isInfo))
+        .sorted(
+            Comparator.comparing(each -> each.isInfo() || each.hasTrait(Trait.MAY_BE_CONSEQUENCE)))
         .toList();
   }
 }

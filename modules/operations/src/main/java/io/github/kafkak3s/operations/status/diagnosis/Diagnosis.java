@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
+import io.github.kafkak3s.operations.status.diagnosis.agent.AgentProblems;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
@@ -11,8 +12,8 @@ import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificatePr
 import io.github.kafkak3s.operations.status.diagnosis.damage.LoggedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.damage.ReportedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.HeldBrokers;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
-import io.github.kafkak3s.operations.status.diagnosis.kafka.OfflinePartitions;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
 import io.github.kafkak3s.operations.status.diagnosis.network.NetworkProblems;
@@ -92,6 +93,7 @@ public final class Diagnosis {
     checkPods();
     checkRollout();
     checkKafka();
+    checkAgents();
     checkProvisioner();
     checkTopicsAndUsers();
     checkClients();
@@ -172,7 +174,7 @@ public final class Diagnosis {
     results.put(Check.CLIENT_CONNECTION, kafkaProblems.diagnoseClientConnection());
     results.put(Check.MISSING_VOTERS, kafkaProblems.diagnoseMissingVoters());
     results.put(Check.LOST_DISKS, kafkaProblems.diagnoseLostDisks());
-    results.put(Check.NEW_DISKS, new OfflinePartitions(context).diagnoseWaitingBrokers());
+    results.put(Check.HELD_BROKERS, new HeldBrokers(context).findProblems());
     results.put(Check.REPEATED_WARNINGS, kafkaProblems.diagnoseRepeatedWarnings());
     // A pod with an info-level problem is still starting.
     results.put(
@@ -185,6 +187,12 @@ public final class Diagnosis {
     results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
     results.put(Check.REJECTED_TIMESTAMPS, new RejectedTimestamps(context).diagnose());
     results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
+  }
+
+  private void checkAgents() {
+    AgentProblems agents = new AgentProblems(context);
+    results.put(Check.MISSED_HOOKS, agents.diagnoseMissedHooks());
+    results.put(Check.FAILING_TASKS, agents.diagnoseFailingTasks());
   }
 
   private void checkProvisioner() {
@@ -314,7 +322,8 @@ public final class Diagnosis {
     }
     List<String> down = context.podNames(pod -> !pod.isServing());
     List<Problem> all = new ArrayList<>(problems);
-    all.sort(Comparator.comparing(each -> Collections.disjoint(each.pods(), down)));
+    all.sort(Comparator.comparing(each ->
+        Collections.disjoint(each.pods(), down) || each.hasTrait(Trait.MAY_BE_CONSEQUENCE)));
     all.add(ClusterMessages.outage(writes.text()));
     return all;
   }

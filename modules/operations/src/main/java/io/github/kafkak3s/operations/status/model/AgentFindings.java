@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * @param values the entries of the usage report
  */
 public record AgentFindings(Map<String, Long> values) {
+  /** The hook without which a new, damaged or old disk can erase other replicas. */
+  public static final String LOG_COMPARISON_HOOK = "log-comparison";
+
   static final AgentFindings NONE = new AgentFindings(Map.of());
 
   /** The kinds of damage. The names are part of the report. */
@@ -35,14 +38,6 @@ public record AgentFindings(Map<String, Long> values) {
     }
   }
 
-  /** The reasons for which the agent holds Kafka back. The names are part of the report. */
-  public enum Hold {
-    COMPARING,
-    SHORT_LOG,
-    FOREIGN_DISK,
-    DAMAGE
-  }
-
   public List<Damage> damage() {
     List<Damage> all = new ArrayList<>();
     for (DamageKind kind : DamageKind.values()) {
@@ -56,17 +51,51 @@ public record AgentFindings(Map<String, Long> values) {
     return List.copyOf(withPrefix("repair.").keySet());
   }
 
-  public boolean has(Hold hold) {
-    return values.containsKey("hold." + hold) || !subjectsOf(hold).isEmpty();
+  public List<Hold> holds() {
+    return Stream.of(Hold.Reason.values())
+        .flatMap(reason -> hold(reason).stream())
+        .toList();
   }
 
-  /** Returns the partitions with a short log, or the pods with a disk of another installation. */
-  public List<String> subjectsOf(Hold hold) {
-    return List.copyOf(withPrefix("hold." + hold + ".").keySet());
+  public Optional<Hold> hold(Hold.Reason reason) {
+    String key = switch (reason) {
+      case NEW_DISK -> "newDisk.waiting";
+      case CLOCK -> "clock.held";
+      case COMPARING, SHORT_LOG, FOREIGN_DISK, DAMAGE -> "hold." + reason;
+    };
+    List<String> subjects = List.copyOf(withPrefix(key + ".").keySet());
+    if (!values.containsKey(key) && subjects.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Duration> duration = Optional.ofNullable(values.get("holdSeconds." + reason))
+        .map(seconds -> Duration.ofSeconds(seconds + values.getOrDefault("age", 0L)));
+    return Optional.of(new Hold(reason, subjects, duration));
   }
 
-  public boolean isHeld() {
-    return Stream.of(Hold.values()).anyMatch(this::has) || isHeldForClock();
+  public boolean isHeldFor(Hold.Reason reason) {
+    return hold(reason).isPresent();
+  }
+
+  /** Returns the time for which every run of a background task has failed, by task name. */
+  public Map<String, Duration> failingTasks() {
+    Map<String, Duration> tasks = new TreeMap<>();
+    withPrefix("failing.").forEach((task, seconds) -> tasks.put(task, Duration.ofSeconds(seconds)));
+    return tasks;
+  }
+
+  /** Returns the hooks that Kafka has never called, although the broker is running. */
+  public List<String> missedHooks() {
+    return withPrefix("hook.").entrySet().stream()
+        .filter(hook -> hook.getValue() == 0)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /**
+   * Returns whether the agent reports its hooks, as running brokers do from defaults version 14.
+   */
+  public boolean reportsHooks() {
+    return !withPrefix("hook.").isEmpty();
   }
 
   /** Returns whether the pod verifies its disks, and has the command that repairs a replica. */
@@ -100,10 +129,6 @@ public record AgentFindings(Map<String, Long> values) {
       });
     }
     return links;
-  }
-
-  public boolean isHeldForClock() {
-    return values.containsKey("clock.held");
   }
 
   /** Returns the time for which a step of the clock has frozen Kafka's timers. */

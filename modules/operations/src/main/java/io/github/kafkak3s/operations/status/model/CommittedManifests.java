@@ -206,22 +206,12 @@ public record CommittedManifests(ManifestModel bundle) {
             .allMatch(each -> each.nodeId().filter(other -> other != id).isPresent());
   }
 
-  /**
-   * Returns the command that runs a Kafka CLI tool. For generated manifests, the command runs the
-   * tool in a broker pod.
-   */
-  public String toolCommand(String name, String verb, String arguments) {
-    return isGenerated() && !brokers().isEmpty()
-        ? ToolCommands.of(bundle, brokers().get(0)).buildCommandLine(name, verb, arguments)
-        : (name + " " + verb).strip() + " " + arguments;
-  }
-
   /** Returns the commands that run Kafka's CLI tools against the broker of a committed pod. */
   public ToolCommands toolsFor(String pod) {
     return ToolCommands.of(bundle, node(pod).orElseThrow());
   }
 
-  /** Returns whether a broker with an empty disk waits until it cannot erase other replicas. */
+  /** Returns whether the manifests hold a broker with an empty disk, to protect other replicas. */
   public boolean protectsNewDisks() {
     return brokers().stream().allMatch(NewDiskProtection::isUsedBy);
   }

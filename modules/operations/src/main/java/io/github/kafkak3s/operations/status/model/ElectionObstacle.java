@@ -9,5 +9,7 @@ public enum ElectionObstacle {
   /** The best running replica may lack a committed record of another running replica. */
   CONFLICT,
   /** A replica that is not running may have the only copy of an acknowledged record. */
-  UNPROVEN
+  UNPROVEN,
+  /** A held broker has a better log than the running replicas. */
+  HELD_REPLICA
 }

@@ -116,10 +116,31 @@ public final class FailureLog {
 
   /** Parses a log. Secrets are masked in the error messages that this class returns. */
   public FailureLog(String text) {
-    this.lines = JsonLog.toText(text)
+    this.lines = withoutRecoveredSegments(JsonLog.toText(text)
         .lines()
         .filter(line -> !LOG_UNAVAILABLE_MESSAGE.matcher(line).matches())
-        .toList();
+        .toList());
+  }
+
+  /**
+   * Drops the warnings of log recovery, with their exceptions. These are normal after a crash, but
+   * a read of a damaged segment throws the same exceptions.
+   */
+  private static List<String> withoutRecoveredSegments(List<String> all) {
+    List<String> kept = new ArrayList<>();
+    boolean isRecovery = false;
+    for (String line : all) {
+      isRecovery = line.contains(RECOVERED_SEGMENT) || (isRecovery && isPartOfStackTrace(line));
+      if (!isRecovery) {
+        kept.add(line);
+      }
+    }
+    return List.copyOf(kept);
+  }
+
+  private static boolean isPartOfStackTrace(String line) {
+    return !line.startsWith("Exception in thread")
+        && (EXCEPTION_LINE.matcher(line).matches() || STACK_FRAME.matcher(line).matches());
   }
 
   /** Returns the failure message with its cause, or empty if the log shows no failure. */
@@ -387,7 +408,6 @@ public final class FailureLog {
     for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
       String level = parseLogLevel(lines.get(i));
       if (!level.isEmpty()
-          && !lines.get(i).contains(RECOVERED_SEGMENT)
           && (!level.matches("INFO|DEBUG|TRACE")
               || ID_CONFLICT.matcher(lines.get(i)).find())) {
         String words = errorMessageAt(i);

@@ -20,7 +20,6 @@ import java.util.TreeMap;
  * @param producerIdsByTopic the producer ids of the topics that have the most
  * @param shortenedExpirations the topics whose producers have expired early in the last hour
  * @param diskLatency the latency of the slowest disk
- * @param waitsWithNewDisk whether the broker is held back, because it has a new disk
  * @param blockedElections the offline partitions that the agent has failed to give a leader
  * @param time the time of the report on the pod's clock, even if the report is too old to use
  * @param age the age of the report, as measured in the pod; empty in saved output
@@ -34,7 +33,6 @@ public record NodeUsage(
     Map<String, Long> producerIdsByTopic,
     Map<String, Duration> shortenedExpirations,
     DiskLatency diskLatency,
-    boolean waitsWithNewDisk,
     Map<String, ElectionObstacle> blockedElections,
     AgentFindings findings,
     Optional<Instant> time,
@@ -99,7 +97,6 @@ public record NodeUsage(
         new DiskLatency(
             Duration.ofMillis(values.getOrDefault("disk.syncMillis", 0L)),
             Duration.ofMillis(values.getOrDefault("disk.waitMillis", 0L))),
-        values.containsKey("newDisk.waiting"),
         blocked,
         findings,
         time,
@@ -125,7 +122,6 @@ public record NodeUsage(
         Map.of(),
         Map.of(),
         new DiskLatency(Duration.ZERO, Duration.ZERO),
-        false,
         Map.of(),
         AgentFindings.NONE,
         time,
@@ -169,7 +165,6 @@ public record NodeUsage(
         producerIdsByTopic,
         shortenedExpirations,
         diskLatency,
-        waitsWithNewDisk,
         blockedElections,
         findings,
         time,

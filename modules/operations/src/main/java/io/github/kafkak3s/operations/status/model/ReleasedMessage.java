@@ -23,6 +23,8 @@ public enum ReleasedMessage {
   DISK_OF_OTHER_INSTALLATION("has a disk with records of another installation: (\\S+)\\. "),
   /** The readiness probe waits for replicas. Group: the partition count. */
   CATCHING_UP("\\S+ copies ([0-9]+ of [0-9]+ partitions)"),
+  /** The readiness probe waits for the repair of a replica. Group: the partition. */
+  REPAIRING("\\S+ repairs its replica of ([\\w.-]+-[0-9]+)"),
   /** The readiness probe cannot query Kafka. Group: the error. */
   NO_RESPONSE("(?s)(?:does not respond(?: to kafka-topics\\.|:)|are unknown:)\\s*(.*)"),
   /** The query of the readiness probe has timed out. */

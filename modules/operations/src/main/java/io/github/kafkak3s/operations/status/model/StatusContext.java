@@ -93,6 +93,12 @@ public record StatusContext(
     return details.reportedUsage(pod.name()).findings();
   }
 
+  /** Returns the start of a hold, which does not depend on the pod's clock; empty if unknown. */
+  public Optional<Instant> startOf(Hold hold) {
+    return hold.duration()
+        .flatMap(held -> Timestamps.ofEpochSecond(time.getEpochSecond() - held.toSeconds()));
+  }
+
   /** Returns the time on the clock of a pod, which its log uses. That clock may be wrong. */
   public Instant clockOf(PodState pod) {
     NodeUsage usage = details.reportedUsage(pod.name());
@@ -258,9 +264,17 @@ public record StatusContext(
 
   /** Returns the error of a query for which the Kubernetes node of a ready pod did not respond. */
   public Optional<String> kubeletError(PodState pod) {
-    if (!pod.isReady()) {
-      return Optional.empty();
-    }
+    return pod.isReady() ? queryError(pod) : Optional.empty();
+  }
+
+  /** Returns whether nothing shows that a pod's Kubernetes node is down, gone or unresponsive. */
+  public boolean isReachable(PodState pod) {
+    return !nodes.isDown(pod.nodeName())
+        && !nodes.isRemoved(pod.nodeName())
+        && queryError(pod).isEmpty();
+  }
+
+  private Optional<String> queryError(PodState pod) {
     // Wait for the log query, which may fail with such an error.
     log(pod);
     return Optional.ofNullable(kafka().query().unreachable().get(pod.name()))

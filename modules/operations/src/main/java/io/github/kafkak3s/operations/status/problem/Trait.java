@@ -18,6 +18,8 @@ public enum Trait {
   REPLACES_DISK,
   /** A shortage of CPU time can cause the problem. */
   FOLLOWS_CPU_SHORTAGE,
+  /** Almost any other problem can cause this one, even a problem that is only information. */
+  MAY_BE_CONSEQUENCE,
   /** The problem reports the drift from the committed manifests as the reason why pods fail. */
   REPORTS_DRIFT,
   /** The problem is only information, and the cluster is healthy in spite of it. */

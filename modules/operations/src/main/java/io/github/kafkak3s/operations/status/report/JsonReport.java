@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.operations.status.diagnosis.WriteAvailability;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.model.Hold;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.ManifestDrift;
 import io.github.kafkak3s.operations.status.model.NodeUsage;
@@ -136,7 +137,19 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         "disk",
         usage.disk().map(JsonReport::spaceToJson).orElse(null),
         "lastVerified",
-        usage.findings().lastVerification().map(Instant::toString).orElse(null));
+        usage.findings().lastVerification().map(Instant::toString).orElse(null),
+        "holds",
+        usage.findings().values().isEmpty()
+            ? null
+            : usage.findings().holds().stream().map(this::holdToJson).toList());
+  }
+
+  private Map<String, Object> holdToJson(Hold hold) {
+    return Json.object(
+        "reason",
+        token(hold.reason()),
+        "since",
+        context.startOf(hold).map(Instant::toString).orElse(null));
   }
 
   private static Map<String, Object> spaceToJson(NodeUsage.Space space) {

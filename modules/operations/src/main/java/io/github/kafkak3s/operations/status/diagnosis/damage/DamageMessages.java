@@ -7,7 +7,7 @@ import io.github.kafkak3s.operations.status.text.NameLists;
 import java.util.List;
 
 /** The messages about damaged files and restored machines. */
-final class DamageMessages {
+public final class DamageMessages {
   private DamageMessages() {}
 
   static Problem damagedReplicas(String pod, List<String> partitions, String repairAdvice) {
@@ -36,10 +36,11 @@ final class DamageMessages {
     return damage.partition() + " has " + finding + " at offset " + damage.offset();
   }
 
-  static Problem underRepair(StatusContext context, String pod, String partitions) {
+  public static Problem underRepair(StatusContext context, String pod, String partitions) {
     return Problem.info(pod + " is repairing " + partitions)
-        .withHelp("wait until the replicas have been copied. To watch the repair, run "
-            + context.kubectlCommand("logs -f " + pod + " -c kafka"));
+        .withHelp(
+            "keep the pod running, and wait until the replicas have been copied. To watch the repair, run "
+                + context.kubectlCommand("logs -f " + pod + " -c kafka"));
   }
 
   static Problem twoInstallations() {

@@ -62,6 +62,7 @@ public record LoggedDamage(StatusContext context) {
         .exceptionMatchesSince(context.clockOf(leader).minus(RETRY_LOOKBACK), INVALID_SIZE)
         .forEach(line -> evidence.put(line.match().group(1), line.match().group()));
     context.findings(leader).damage().forEach(reported -> evidence.remove(reported.partition()));
+    context.findings(leader).partitionsUnderRepair().forEach(evidence::remove);
     if (evidence.isEmpty()) {
       return Optional.empty();
     }

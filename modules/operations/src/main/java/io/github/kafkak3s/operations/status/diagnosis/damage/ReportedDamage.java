@@ -1,12 +1,13 @@
 package io.github.kafkak3s.operations.status.diagnosis.damage;
 
 import io.github.kafkak3s.operations.status.advice.DiskErrors;
+import io.github.kafkak3s.operations.status.advice.HoldAdvice;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
 import io.github.kafkak3s.operations.status.advice.ReplicaRepair;
 import io.github.kafkak3s.operations.status.model.AgentFindings;
 import io.github.kafkak3s.operations.status.model.AgentFindings.Damage;
 import io.github.kafkak3s.operations.status.model.AgentFindings.DamageKind;
-import io.github.kafkak3s.operations.status.model.AgentFindings.Hold;
+import io.github.kafkak3s.operations.status.model.Hold;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Help;
@@ -23,24 +24,38 @@ public record ReportedDamage(StatusContext context) {
   public List<Problem> findProblems() {
     List<Problem> problems = new ArrayList<>();
     diagnoseTwoInstallations().ifPresent(problems::add);
-    for (PodState pod : context.kafkaPods()) {
-      AgentFindings findings = context.findings(pod);
-      findings.damage().stream()
-          .collect(Collectors.partitioningBy(Damage::isInMetadata))
-          .values()
-          .stream()
-          .filter(damage -> !damage.isEmpty())
-          .forEach(damage -> problems.add(diagnose(pod, damage)));
-      if (!findings.partitionsUnderRepair().isEmpty()) {
-        problems.add(DamageMessages.underRepair(
-            context, pod.name(), NameLists.joinNames(findings.partitionsUnderRepair())));
-      }
+    context.kafkaPods().forEach(pod -> problems.addAll(diagnoseDisks(pod)));
+    return problems;
+  }
+
+  private List<Problem> diagnoseDisks(PodState pod) {
+    AgentFindings findings = context.findings(pod);
+    List<String> repairs = findings.partitionsUnderRepair();
+    List<Problem> problems = new ArrayList<>();
+    if (!repairs.isEmpty()) {
+      problems.add(DamageMessages.underRepair(context, pod.name(), NameLists.joinNames(repairs))
+          .withPods(
+              pod.isReady() ? List.of() : List.of(pod.name()), "will be ready after the repair"));
+    }
+    findings.damage().stream()
+        .filter(damage -> !repairs.contains(damage.partition()))
+        .collect(Collectors.partitioningBy(Damage::isInMetadata))
+        .values()
+        .stream()
+        .filter(damage -> !damage.isEmpty())
+        .forEach(damage -> problems.add(diagnose(pod, damage)));
+    if (findings.isHeldFor(Hold.Reason.DAMAGE) && !problems.isEmpty()) {
+      // The override follows the last repair command.
+      int last = problems.size() - 1;
+      problems.set(
+          last,
+          new HoldAdvice(context).describe(problems.get(last), Hold.Reason.DAMAGE, List.of(pod)));
     }
     return problems;
   }
 
   private Problem diagnose(PodState pod, List<Damage> damage) {
-    boolean isHeld = context.findings(pod).has(Hold.DAMAGE);
+    boolean isHeld = context.findings(pod).isHeldFor(Hold.Reason.DAMAGE);
     List<String> partitions = damage.stream().map(Damage::partition).distinct().toList();
     String repair = new ReplicaRepair(context).forDamage(pod, partitions);
     Problem problem = DamageMessages.damagedReplicas(pod.name(), partitions, repair);
@@ -74,14 +89,19 @@ public record ReportedDamage(StatusContext context) {
   }
 
   private Optional<Problem> diagnoseTwoInstallations() {
-    List<PodState> held = context.kafkaPods(pod -> context.findings(pod).has(Hold.FOREIGN_DISK));
+    List<PodState> held =
+        context.kafkaPods(pod -> context.findings(pod).isHeldFor(Hold.Reason.FOREIGN_DISK));
     if (held.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(DamageMessages.twoInstallations()
-        .withPods(PodState.names(held))
+    Problem problem = DamageMessages.twoInstallations()
         .withEvidence(held.stream()
             .map(pod -> pod.name() + " is not from the same installation as "
-                + NameLists.joinNames(context.findings(pod).subjectsOf(Hold.FOREIGN_DISK)))));
+                + NameLists.joinNames(context
+                    .findings(pod)
+                    .hold(Hold.Reason.FOREIGN_DISK)
+                    .orElseThrow()
+                    .subjects())));
+    return Optional.of(new HoldAdvice(context).describe(problem, Hold.Reason.FOREIGN_DISK, held));
   }
 }

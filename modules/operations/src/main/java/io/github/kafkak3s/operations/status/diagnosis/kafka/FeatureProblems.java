@@ -5,6 +5,7 @@ import io.github.kafkak3s.core.kafka.FeatureUpgrade;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -36,8 +37,7 @@ public record FeatureProblems(StatusContext context) {
 
   private String upgradeStep(FeatureUpgrade upgrade) {
     if (context.committed().provisioners().isEmpty()) {
-      return "run "
-          + context.committed().toolCommand("kafka-features", "", upgrade.toolArguments());
+      return "run " + new PodCommands(context).tool("kafka-features", "", upgrade.toolArguments());
     }
     return new Advice(context).edit("set spec.metadataVersion to \"" + upgrade.target() + "\"");
   }

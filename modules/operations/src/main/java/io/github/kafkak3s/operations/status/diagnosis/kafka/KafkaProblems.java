@@ -5,6 +5,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
+import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.advice.RetentionRisk;
 import io.github.kafkak3s.operations.status.diagnosis.pods.ProcessMessages;
 import io.github.kafkak3s.operations.status.diagnosis.pods.ProcessProblems;
@@ -135,7 +136,7 @@ public record KafkaProblems(
       return problem;
     }
     return problem.map(
-        each -> new OfflinePartitions(context).diagnose(each, kafka.partitions(isOffline)));
+        each -> new OfflinePartitions(context, kafka.partitions(isOffline)).diagnose(each));
   }
 
   private Optional<Problem> diagnoseUnavailablePartitions(
@@ -319,6 +320,6 @@ public record KafkaProblems(
     String arguments = "--alter --entity-type brokers"
         + (option.broker().isEmpty() ? " --entity-default" : " --entity-name " + option.broker())
         + " --add-config " + option.name() + "=" + value;
-    return context.committed().toolCommand("kafka-configs", "", arguments);
+    return new PodCommands(context).tool("kafka-configs", "", arguments);
   }
 }

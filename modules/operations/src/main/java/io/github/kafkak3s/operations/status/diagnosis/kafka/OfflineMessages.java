@@ -3,51 +3,62 @@ package io.github.kafkak3s.operations.status.diagnosis.kafka;
 import io.github.kafkak3s.operations.status.model.ElectionObstacle;
 import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import java.util.Optional;
 
-/** The messages about replicated partitions without a leader, and about brokers with new disks. */
+/** The messages about replicated partitions without a leader. */
 final class OfflineMessages {
-  private static final String RUNBOOK = "for details, see docs/power-cut.md";
+  static final String RUNBOOK = "for details, see docs/power-cut.md";
+
+  static final String AWAIT_HELD_REPLICA =
+      "the partitions that wait for a held broker get a leader once it runs. If they are still"
+          + " offline two minutes later, request the election again";
+
+  private static final String ONLY_ON_REQUEST =
+      "the brokers hold no election by themselves, because automaticRecovery is false";
+
+  private static final String RETURN_OLD_DISK =
+      "if an old disk still exists, give it back to its pod";
 
   private OfflineMessages() {}
 
-  static Problem newDisk(String brokersWithVerb) {
-    return Problem.warning(brokersWithVerb + " started with a new disk")
-        .withEffect("will not start until other brokers lead the partitions of the old disk")
-        .withHelp("keep the other brokers running with their disks. This wait protects their"
-            + " records from being erased");
-  }
-
-  static Problem shortLog(String pod, String partitions) {
-    return Problem.warning(
-            pod + " has lost records of " + partitions + ", so its disk is damaged or old")
-        .withEffect("will not start until other brokers lead these partitions")
-        .withHelp(
-            "start any absent broker, and keep all disks. This wait protects the other replicas from being erased",
-            RUNBOOK);
-  }
-
-  static Problem comparing() {
-    return Problem.info("After an outage, brokers compare their logs with the other replicas")
-        .withEffect("will start after the comparison")
-        .withHelp("wait. The comparison needs a majority of the controllers");
-  }
-
-  static Problem awaitsRequest(String partitions, String absent, String electCommand) {
+  static Problem awaitsRequest(
+      String partitions, String absent, String warning, String electCommand) {
     return KafkaMessages.offlinePartitions(partitions, absent)
         .withHelp(
-            "the brokers hold no election by themselves, because automaticRecovery is false",
+            ONLY_ON_REQUEST,
             startAgain(absent),
+            warning,
             "to elect the most complete running replicas, and discard any records that they lack, run "
-                + electCommand,
-            RUNBOOK);
+                + electCommand);
+  }
+
+  static Problem awaitsSafeRequest(String partitions, String electCommand) {
+    return KafkaMessages.offlinePartitions(partitions, "")
+        .withHelp(
+            ONLY_ON_REQUEST,
+            "no replica is absent, so an election loses no records. To request it, run "
+                + electCommand);
+  }
+
+  static String ignoresHeldLogs(String pods) {
+    return "with defaults version 13 or earlier, an election ignores held brokers. It also discards"
+        + " the records of these partitions that are only on " + pods;
+  }
+
+  static String startAfterElection(String pod, String startCommand) {
+    return "only if " + pod + " is still held two minutes after the election, start it, and discard"
+        + " the records that it lacks: " + startCommand;
   }
 
   static Problem hasOnlyShortLogs(
       String partitions, String absent, String startCommand, String restoreAdvice) {
     return KafkaMessages.offlinePartitions(partitions, absent)
         .withHelp(
-            startAgain(absent),
-            "to start a waiting broker, and discard the records that it lacks, run " + startCommand,
+            absent.isEmpty()
+                ? "no replica of these partitions is complete. If a broker has an intact disk elsewhere, give it back to its pod"
+                : startAgain(absent),
+            "otherwise, start a held broker, and discard the records that it lacks: "
+                + startCommand,
             restoreAdvice);
   }
 
@@ -57,34 +68,26 @@ final class OfflineMessages {
         : "if you can, start " + absent + " again without replacing any disk";
   }
 
-  static Problem allDisksNew(String startCommand, String restoreAdvice) {
-    return Problem.error("All brokers have new disks, but the cluster has topics")
-        .withEffect("will not start until you give up the records of the old disks")
-        .withHelp(
-            "if an old disk still exists, give it back to its pod",
-            "otherwise, discard the records and start the topics empty: " + startCommand,
-            restoreAdvice);
-  }
-
-  static Problem awaitsAbsentBrokers(String partitions, String absent, String electCommand) {
+  static Problem awaitsAbsentBrokers(
+      String partitions, String absent, String warning, String electCommand) {
     return KafkaMessages.offlinePartitions(partitions, absent)
         .withHelp(
             startAgain(absent),
             "if the partitions stay offline for two minutes, the newest records may be only on "
                 + absent + ", or the running replicas differ",
+            warning,
             "to discard such records for good, elect the most complete running replicas: "
-                + electCommand,
-            RUNBOOK);
+                + electCommand);
   }
 
-  static Problem awaitsLostDisks(String partitions, String electCommand) {
+  static Problem awaitsLostDisks(String partitions, String warning, String electCommand) {
     return KafkaMessages.offlinePartitions(partitions, "")
         .withHelp(
             "wait two minutes. The brokers elect a leader by themselves if that loses no record",
             "if the partitions stay offline, their newest records may have been only on lost disks,"
                 + " or the replicas differ",
-            "to discard such records, elect the most complete running replicas: " + electCommand,
-            RUNBOOK);
+            warning,
+            "to discard such records, elect the most complete running replicas: " + electCommand);
   }
 
   static String causeOf(ElectionObstacle obstacle, String partitions) {
@@ -96,16 +99,22 @@ final class OfflineMessages {
             + " conflict, so an election may discard records of a running broker";
       case UNPROVEN ->
         "The brokers cannot prove that a running replica has all records of " + partitions;
+      case HELD_REPLICA ->
+        "A held broker has a better log of " + partitions
+            + " than the running replicas, so the election waits for that broker";
     };
   }
 
-  static String removeRejectedBroker(String logCommand, String reassignCommand) {
+  static String removeRejectedBroker(String logCommand, Optional<String> reassignCommand) {
     return Help.lines(
         "a rejected election usually involves a broker that is cordoned or unregistered. To see"
             + " which, search for \"stays offline\" in " + logCommand,
         "if that broker is running, remove its cordoned.log.dirs setting",
-        "if it is not running, take it out of the rejected partitions, which leaves them only"
-            + " their running replicas: " + reassignCommand);
+        reassignCommand
+            .map(command ->
+                "if it is not running, take it out of the rejected partitions, which leaves them only"
+                    + " their running replicas: " + command)
+            .orElse(""));
   }
 
   static String repairUnreadableBroker(String logCommand) {
@@ -119,9 +128,11 @@ final class OfflineMessages {
     return KafkaMessages.offlinePartitions(partitions, absent)
         .withHelp(
             absent.isEmpty()
-                ? "all replicas of these partitions have lost their disks"
+                ? Help.sentences(
+                    "all replicas of these partitions have lost their disks", RETURN_OLD_DISK)
                 : startAgain(absent),
-            "to discard all records of these partitions, and start them empty, run " + startCommand,
+            "otherwise, discard all records of these partitions, and start them empty: "
+                + startCommand,
             restoreAdvice);
   }
 }

@@ -1,149 +1,140 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
-import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
-import io.github.kafkak3s.operations.status.model.AgentFindings;
-import io.github.kafkak3s.operations.status.model.AgentFindings.Hold;
+import io.github.kafkak3s.operations.status.advice.HoldAdvice;
+import io.github.kafkak3s.operations.status.advice.PodCommands;
+import io.github.kafkak3s.operations.status.model.ElectionObstacle;
+import io.github.kafkak3s.operations.status.model.Hold;
+import io.github.kafkak3s.operations.status.model.Hold.Reason;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports the brokers that wait with a new disk or a short log, and explains how replicated
- * partitions without a leader come back. The brokers elect a leader by themselves if that loses
- * nothing, so the advice here is for the cases in which a person must decide.
+ * Explains how replicated partitions without a leader come back. The brokers elect a leader by
+ * themselves if that loses nothing, so the advice here is for the cases in which a person must
+ * decide. It is ordered by cost: start the absent brokers, request an election, override a hold.
  */
-public record OfflinePartitions(StatusContext context) {
-  /** How long a broker with a new disk may wait without any need for action. */
-  private static final int USUAL_WAIT_MINUTES = 2;
+final class OfflinePartitions {
+  private final StatusContext context;
+  private final List<Partition> offline;
+  private final PodCommands commands;
+  private final HeldBrokers holds;
+  private final String partitions;
 
-  /** Reports the brokers that do not start because they could erase other replicas. */
-  public List<Problem> diagnoseWaitingBrokers() {
-    List<Problem> problems = new ArrayList<>();
-    diagnoseNewDisks().ifPresent(problems::add);
-    for (PodState pod : context.kafkaPods(each -> !each.isServing() && !hasNewDisk(each))) {
-      diagnoseHold(pod)
-          .ifPresent(problem -> problems.add(problem
-              .withPods(List.of(pod.name()))
-              .withSeverity(isOverdue(pod) ? Severity.WARNING : Severity.INFO)));
-    }
-    return problems;
-  }
+  /** The pods with a replica whose broker is running, the best one for a command first. */
+  private final List<PodState> running;
 
-  private Optional<Problem> diagnoseHold(PodState pod) {
-    AgentFindings findings = context.findings(pod);
-    if (findings.has(Hold.SHORT_LOG)) {
-      return Optional.of(OfflineMessages.shortLog(
-          pod.name(), NameLists.joinNames(findings.subjectsOf(Hold.SHORT_LOG))));
-    }
-    return findings.has(Hold.COMPARING)
-        ? Optional.of(OfflineMessages.comparing())
-        : Optional.empty();
-  }
+  /** The pods with a replica whose broker is held. */
+  private final List<PodState> held;
 
-  private boolean isOverdue(PodState pod) {
-    return context.isOlderThan(pod.runningSince(), USUAL_WAIT_MINUTES);
-  }
+  /** The names of the other pods with a replica; empty if there is none. */
+  private final String absent;
 
-  private boolean hasNewDisk(PodState pod) {
-    return context.details().reportedUsage(pod.name()).waitsWithNewDisk();
-  }
-
-  private Optional<Problem> diagnoseNewDisks() {
-    List<PodState> waiting = waitingPods().stream().filter(this::hasNewDisk).toList();
-    if (waiting.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> names = PodState.names(waiting);
-    boolean isOverdue = waiting.stream().allMatch(this::isOverdue);
-    // With a quorum, the brokers of a cluster without topics would have started by now.
-    boolean areAllDisksLost = isOverdue
-        && names.size() == context.committed().brokers().size()
-        && (context.controllers().hasMajority() || context.hasLeader());
-    if (areAllDisksLost) {
-      return Optional.of(OfflineMessages.allDisksNew(startCommand(names.get(0)), restoreAdvice())
-          .withPods(names));
-    }
-    return Optional.of(
-        OfflineMessages.newDisk(NameLists.joinNames(names) + (names.size() == 1 ? " has" : " have"))
-            .withSeverity(isOverdue ? Severity.WARNING : Severity.INFO)
-            .withPods(names));
-  }
-
-  /**
-   * Returns the problem of offline partitions, with the advice for those that have several
-   * replicas.
-   */
-  Problem diagnose(Problem general, List<Partition> offline) {
-    if (!context.committed().protectsNewDisks()) {
-      return general.withMoreHelp(DiskDeletion.erasureWarning(context.committed()));
-    }
-    String partitions = NameLists.joinNames(Partition.names(offline));
+  OfflinePartitions(StatusContext context, List<Partition> offline) {
+    this.context = context;
+    this.offline = offline;
+    commands = new PodCommands(context);
+    holds = new HeldBrokers(context);
+    partitions = NameLists.joinNames(Partition.names(offline));
     List<String> replicas =
         replicaPods(offline.stream().filter(each -> each.replicas().size() > 1).toList());
-    List<String> running =
-        context.podNames(pod -> replicas.contains(pod.name()) && pod.isServing());
-    List<String> waiting =
-        PodState.names(waitingPods()).stream().filter(replicas::contains).toList();
-    String absent = NameLists.joinNames(replicaPods(offline).stream()
-        .filter(pod -> !running.contains(pod) && !waiting.contains(pod))
+    running = commands.runningBrokers().stream()
+        .filter(pod -> replicas.contains(pod.name()))
+        .toList();
+    held = context.kafkaPods(pod ->
+        replicas.contains(pod.name()) && holds.holdOf(pod).isPresent() && commands.canRunIn(pod));
+    absent = NameLists.joinNames(replicaPods(offline).stream()
+        .filter(pod ->
+            !PodState.names(running).contains(pod) && !PodState.names(held).contains(pod))
         .toList());
+  }
+
+  /** Returns the problem with the advice that fits the running and the held replicas. */
+  Problem diagnose(Problem general) {
+    Problem problem = context.committed().protectsNewDisks() ? advise().orElse(general) : general;
+    return problem.withMoreHelp(new DiskDeletion(context).erasureWarning());
+  }
+
+  private Optional<Problem> advise() {
     if (!running.isEmpty()) {
-      String elect = exec(running.get(0), "touch /tmp/" + NewDiskProtection.ELECTION_REQUEST_FILE);
-      Problem problem = absent.isEmpty()
-          ? OfflineMessages.awaitsLostDisks(partitions, elect)
-          : OfflineMessages.awaitsAbsentBrokers(partitions, absent, elect);
-      if (!context.usage(running.get(0)).findings().recoversAutomatically()) {
-        problem = OfflineMessages.awaitsRequest(partitions, absent, elect);
-      }
-      return new BlockedElections(context, offline, running.get(0)).explain(problem);
+      return Optional.of(adviseElection(running.get(0)));
     }
-    List<String> shortened =
-        context.podNames(pod -> waiting.contains(pod.name()) && !hasNewDisk(pod));
-    if (!shortened.isEmpty()) {
-      return OfflineMessages.hasOnlyShortLogs(
-          partitions, absent, startCommand(shortened.get(0)), restoreAdvice());
+    String restore = new BackupAdvice(context).forLostRecords().orElse("");
+    Optional<Problem> shortLogs = overrideCommand(Reason.SHORT_LOG)
+        .map(start -> OfflineMessages.hasOnlyShortLogs(partitions, absent, start, restore));
+    if (shortLogs.isPresent() || held.stream().anyMatch(pod -> isHeldFor(pod, Reason.COMPARING))) {
+      // A broker that only compares its logs has its records, and starts by itself.
+      return shortLogs;
     }
-    return waiting.isEmpty()
-        ? general
-        : OfflineMessages.hasNoRunningReplica(
-            partitions, absent, startCommand(waiting.get(0)), restoreAdvice());
+    return overrideCommand(Reason.NEW_DISK)
+        .map(start -> OfflineMessages.hasNoRunningReplica(partitions, absent, start, restore));
   }
 
-  private String restoreAdvice() {
-    return new BackupAdvice(context).forLostRecords().orElse("");
-  }
-
-  private String startCommand(String pod) {
-    if (context.details().reportedUsage(pod).findings().has(Hold.SHORT_LOG)) {
-      return exec(pod, "touch /tmp/start-broker");
+  private Problem adviseElection(PodState elector) {
+    BlockedElections blocked = new BlockedElections(context, offline);
+    String elect = commands
+        .exec(elector, "touch /tmp/" + NewDiskProtection.ELECTION_REQUEST_FILE)
+        .orElseThrow();
+    List<String> ignored = PodState.names(
+        held.stream().filter(pod -> isIgnoredByElection(pod, elector)).toList());
+    String warning =
+        ignored.isEmpty() ? "" : OfflineMessages.ignoresHeldLogs(NameLists.joinNames(ignored));
+    Problem problem;
+    if (context.findings(elector).recoversAutomatically()) {
+      problem = absent.isEmpty()
+          ? OfflineMessages.awaitsLostDisks(partitions, warning, elect)
+          : OfflineMessages.awaitsAbsentBrokers(partitions, absent, warning, elect);
+    } else if (absent.isEmpty() && ignored.isEmpty() && !blocked.has(ElectionObstacle.CONFLICT)) {
+      problem = OfflineMessages.awaitsSafeRequest(partitions, elect);
+    } else {
+      problem = OfflineMessages.awaitsRequest(partitions, absent, warning, elect);
     }
-    KafkaNode node = context.committed().node(pod).orElseThrow();
-    return exec(
-        pod, "rm " + node.logDirectories().get(0).path() + "/" + NewDiskProtection.MARKER_FILE);
+    return blocked.explain(
+        problem.withHelp(problem.help(), overridesAfterElection(), OfflineMessages.RUNBOOK));
   }
 
-  private String exec(String pod, String command) {
-    return context.kubectlCommand("exec " + pod + " -c kafka -- " + command);
+  /** Agents of defaults version 13 or earlier compare only the running replicas. */
+  private boolean isIgnoredByElection(PodState pod, PodState elector) {
+    Hold hold = holds.holdOf(pod).orElseThrow();
+    return hold.reason() != Reason.NEW_DISK
+        && (hold.isOfOlderAgent() || !context.findings(elector).reportsHooks());
   }
 
-  private List<PodState> waitingPods() {
-    return context.kafkaPods(pod -> !pod.isServing()
-        && context.committed().isBrokerPod(pod.name())
-        && (hasNewDisk(pod) || context.findings(pod).has(Hold.SHORT_LOG)));
+  private String overridesAfterElection() {
+    return Help.lines(held.stream()
+        .filter(pod -> !isHeldFor(pod, Reason.COMPARING))
+        .map(pod -> OfflineMessages.startAfterElection(pod.name(), overrideCommand(pod)))
+        .toList());
   }
 
-  private List<String> replicaPods(List<Partition> partitions) {
+  private Optional<String> overrideCommand(Reason reason) {
+    return held.stream()
+        .filter(pod -> isHeldFor(pod, reason))
+        .findFirst()
+        .map(this::overrideCommand);
+  }
+
+  private String overrideCommand(PodState pod) {
+    return new HoldAdvice(context)
+        .overrideCommand(pod, holds.holdOf(pod).orElseThrow().reason())
+        .orElseThrow();
+  }
+
+  private boolean isHeldFor(PodState pod, Reason reason) {
+    return holds.heldFor(reason).contains(pod);
+  }
+
+  private List<String> replicaPods(List<Partition> selected) {
     return context
         .committed()
-        .podNamesOf(partitions.stream().flatMap(each -> each.replicas().stream()));
+        .podNamesOf(selected.stream().flatMap(each -> each.replicas().stream()));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
+import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -31,6 +32,7 @@ public record RejectedTimestamps(StatusContext context) {
                 "compare the output of \"date -u\" on " + NameLists.joinNames(nodes)
                     + " and on the producer's machine",
                 "enable time synchronization on the machine that is wrong. Without a clock battery, a machine is behind after a power cut",
+                Advice.STEP_CHRONY,
                 "if the timestamps are intended, raise the topic's message.timestamp.after.max.ms or message.timestamp.before.max.ms"));
   }
 }

@@ -1,18 +1,21 @@
 package io.github.kafkak3s.operations.status.diagnosis.nodes;
 
+import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
 
 /** The messages about the clocks of Kubernetes nodes. */
 final class ClockMessages {
-  private static final String SYNCHRONIZE =
-      "find the wrong clock with \"timedatectl\" on each machine, and enable time synchronization there (docs/clocks.md)";
+  private static final String SYNCHRONIZE = Help.lines(
+      "find the wrong clock with \"timedatectl\" on each machine, and enable time synchronization there (docs/clocks.md)",
+      Advice.STEP_CHRONY);
 
   private ClockMessages() {}
 
   static Problem farAhead(String node) {
     return Problem.error("The clock of " + node + " is far ahead of the other nodes")
         .withEffect("will not run, because retention would delete records early")
-        .withHelp(SYNCHRONIZE, "Kafka starts by itself once the clocks agree");
+        .withHelp(SYNCHRONIZE);
   }
 
   static Problem steppedBack(String node, boolean restartsByItself, String deletionAdvice) {

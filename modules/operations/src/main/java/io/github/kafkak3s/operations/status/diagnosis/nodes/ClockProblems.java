@@ -1,7 +1,9 @@
 package io.github.kafkak3s.operations.status.diagnosis.nodes;
 
+import io.github.kafkak3s.operations.status.advice.HoldAdvice;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
 import io.github.kafkak3s.operations.status.model.AgentFindings;
+import io.github.kafkak3s.operations.status.model.Hold;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
@@ -10,6 +12,8 @@ import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Reports wrong clocks. The alert uses the same threshold. */
 public record ClockProblems(StatusContext context) {
@@ -18,13 +22,15 @@ public record ClockProblems(StatusContext context) {
   /** Reports the clocks that keep Kafka from running or from failing over. */
   public List<Problem> diagnoseStoppedNodes() {
     List<Problem> problems = new ArrayList<>();
+    context.kafkaPods(this::isHeld).stream()
+        .collect(Collectors.groupingBy(PodState::nodeName, TreeMap::new, Collectors.toList()))
+        .forEach((node, pods) -> problems.add(new HoldAdvice(context)
+            .describe(
+                ClockMessages.farAhead(node).withEvidenceSample(offsetsFromPeers(pods.get(0))),
+                Hold.Reason.CLOCK,
+                pods)));
     for (PodState pod : context.kafkaPods()) {
       AgentFindings findings = context.findings(pod);
-      if (findings.isHeldForClock()) {
-        problems.add(ClockMessages.farAhead(pod.nodeName())
-            .withPods(List.of(pod.name()))
-            .withEvidenceSample(offsetsFromPeers(pod)));
-      }
       findings
           .clockStepBack()
           .ifPresent(step -> problems.add(ClockMessages.steppedBack(
@@ -47,11 +53,15 @@ public record ClockProblems(StatusContext context) {
       return compareWithThisComputer();
     }
     return outliers.stream()
-        .filter(pod -> !context.findings(pod).isHeldForClock())
+        .filter(pod -> !isHeld(pod))
         .map(pod -> ClockMessages.differsFromPeers(pod.nodeName())
             .withPods(List.of(pod.name()))
             .withEvidenceSample(offsetsFromPeers(pod)))
         .toList();
+  }
+
+  private boolean isHeld(PodState pod) {
+    return context.findings(pod).isHeldFor(Hold.Reason.CLOCK);
   }
 
   private List<Problem> compareWithThisComputer() {

@@ -123,7 +123,7 @@ public record PodProblems(StatusContext context) {
 
   private boolean isFailurePast(PodState pod, ContainerState container, Termination termination) {
     boolean isKilled = termination.exitCode() > 128 && !termination.reason().equals("OOMKilled");
-    if (isKilled && context.findings(pod).isHeld()) {
+    if (isKilled && !context.findings(pod).holds().isEmpty()) {
       // The startup probe restarts a container in which the agent holds Kafka back.
       return true;
     }

@@ -45,6 +45,7 @@ public final class ProcessMessages {
         .withHelp(
             "check with \"timedatectl\" on " + node
                 + " that the clock is synchronized (docs/clocks.md)",
+            Advice.STEP_CHRONY,
             "Kafka starts by itself once the clock is correct");
   }
 

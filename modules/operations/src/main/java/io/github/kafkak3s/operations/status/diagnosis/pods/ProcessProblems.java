@@ -6,6 +6,7 @@ import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.operations.status.advice.ErrorContext;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
 import io.github.kafkak3s.operations.status.advice.ProbeErrors;
+import io.github.kafkak3s.operations.status.diagnosis.damage.DamageMessages;
 import io.github.kafkak3s.operations.status.model.ContainerState;
 import io.github.kafkak3s.operations.status.model.ContainerState.Termination;
 import io.github.kafkak3s.operations.status.model.Event;
@@ -15,6 +16,7 @@ import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.Lines;
+import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +170,10 @@ public record ProcessProblems(StatusContext context) {
     if (conflict.isPresent()) {
       return diagnoseFailure(pod, container, conflict.get());
     }
+    List<String> repairs = context.findings(pod).partitionsUnderRepair();
+    if (!repairs.isEmpty() && container.hasStarted()) {
+      return DamageMessages.underRepair(context, pod.name(), NameLists.joinNames(repairs));
+    }
     Optional<String> warning = context.relevantWarnings(log).stream()
         .filter(each -> !KafkaErrors.mayBeTransient(each) || areNodeAndPeersPastStartup(pod, each))
         .findFirst();
@@ -224,6 +230,11 @@ public record ProcessProblems(StatusContext context) {
       return ProcessMessages.outOfSync(context, pod.name(), copying.get())
           .withSeverity(
               context.isOlderThan(container.runningSince(), 60) ? Severity.WARNING : Severity.INFO);
+    }
+    // The probe can be ahead of the agent's report, or behind it.
+    Optional<String> repairing = ReleasedMessage.REPAIRING.valueIn(probe.message());
+    if (repairing.isPresent()) {
+      return DamageMessages.underRepair(context, pod.name(), repairing.get());
     }
     Optional<Problem> lagging = new ErrorContext(context, pod, container.name(), probe.message())
         .explainWith(ProbeErrors.TABLE);

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
+import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.KafkaState;
@@ -172,7 +173,7 @@ public record MoveProblems(
       return Optional.empty();
     }
     String commands = ids.stream()
-        .map(id -> committed.toolCommand("kafka-cluster", "unregister", "--id " + id))
+        .map(id -> new PodCommands(context).tool("kafka-cluster", "unregister", "--id " + id))
         .collect(Collectors.joining("; "));
     String brokers =
         NameLists.nounWithNames("broker", ids.stream().map(Object::toString).toList());

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
+import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.model.DeclaredState;
 import io.github.kafkak3s.operations.status.model.FailureLog;
@@ -160,10 +161,8 @@ public record TopicProblems(
     // The option is a regular expression, in which a dot would match other topics too.
     String pattern = topic.contains(".") ? "'" + topic.replace(".", "[.]") + "'" : topic;
     return "run "
-        + provisioning
-            .context()
-            .committed()
-            .toolCommand("kafka-topics", "", "--delete --topic " + pattern);
+        + new PodCommands(provisioning.context())
+            .tool("kafka-topics", "", "--delete --topic " + pattern);
   }
 
   public Optional<Problem> diagnoseUndeclaredTopics() {

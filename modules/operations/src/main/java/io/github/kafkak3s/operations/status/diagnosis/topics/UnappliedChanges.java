@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
@@ -157,7 +158,7 @@ public record UnappliedChanges(
         .flatMap(item -> item.commands().stream())
         .map(command -> command.split(" ", 2))
         .filter(parts -> parts.length == 2)
-        .map(parts -> context.committed().toolCommand(parts[0], "", parts[1]))
+        .map(parts -> new PodCommands(context).tool(parts[0], "", parts[1]))
         .toList();
   }
 
