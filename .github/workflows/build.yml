@@ -45,6 +45,7 @@ jobs:
             25
             17
           cache: maven
+      - run: mvn -B -ntp -q com.diffplug.spotless:spotless-maven-plugin:check
       - name: Install the plugin from another directory
         run: |
           git clone -q . "$RUNNER_TEMP/copy"
