@@ -128,6 +128,15 @@ class BackupObjectsTest {
         "enabled", job.textAt("metadata", "annotations", "kustomize.toolkit.fluxcd.io/force"));
   }
 
+  /** If the repository is not found, they read in Kafka whether the cluster ever had one. */
+  @Test
+  void nightlyJobsCanAuthenticateToKafka() {
+    Compilation bundle = compile(S3, "tls: {secret: kafka-tls}");
+    for (String name : List.of("kafka-prune-cronjob", "kafka-verify-cronjob")) {
+      assertTrue(text(bundle, name).contains("secretName: kafka-tls\n"), name);
+    }
+  }
+
   @Test
   void stoppedClusterRunsNoJobs() {
     Compilation bundle = compile(S3 + ", whenLost: restore", "stopped: true");

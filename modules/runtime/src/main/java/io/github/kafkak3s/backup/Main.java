@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import io.github.kafkak3s.backup.cluster.FirstRepository;
 import io.github.kafkak3s.backup.cluster.History;
 import io.github.kafkak3s.backup.job.BackupException;
 import io.github.kafkak3s.backup.job.Disk;
@@ -98,8 +99,10 @@ public final class Main {
     Restic restic = new Restic(settings, List.of(), report);
     switch (command) {
       case "prune":
+        FirstRepository.createIfNeeded(settings, restic, report, CONNECT_TIMEOUT);
         return new Maintenance(restic, settings, report).prune();
       case "verify":
+        FirstRepository.createIfNeeded(settings, restic, report, CONNECT_TIMEOUT);
         return new Maintenance(restic, settings, report).verify();
       case "check":
         Admin admin = Requests.connect(settings, CONNECT_TIMEOUT);

@@ -138,7 +138,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    */
   private HasMetadata renderNightlyCronJob(
       String command, String time, boolean isSuspended, String settings) {
-    PodSpec pod = new BackupPod(cluster, backup, command, settings).buildWithoutBrokerVolumes();
+    BackupPod builder = new BackupPod(cluster, backup, command, settings);
+    PodSpec pod = cluster.has(Feature.MAINTENANCE_BEFORE_FIRST_BACKUP)
+        ? builder.buildKafkaClient()
+        : builder.buildWithoutBrokerVolumes();
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, 1);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);

@@ -152,6 +152,7 @@ public record OutdatedParts(Cluster cluster) {
           RESTORED_RECORDS_KEPT,
           SYNCED_RESTORE,
           CLOCK_SAFE_BACKUPS,
+          MAINTENANCE_BEFORE_FIRST_BACKUP,
           STUCK_JOB_DELETION,
           STUCK_JOB_GRACE_PERIOD,
           POLICY_FINALIZER,

@@ -232,6 +232,8 @@ public enum Feature {
       .protects(Concern.RECORDS)
       .effect("keeps its restore points if a clock is ahead")
       .fixes("One backup that is dated in the future can expire its broker's other backups.")),
+  MAINTENANCE_BEFORE_FIRST_BACKUP(
+      backup(ProgramVersion.AGENT_HEALTH).effect("allows pruning before the first backup")),
 
   STUCK_JOB_DELETION(
       restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),

@@ -40,7 +40,7 @@ public enum ProgramVersion implements Version {
   /** The agents compare their logs and clocks, and backups survive a wrong clock. */
   PEER_CHECKS,
 
-  /** The agent reports its own failures. */
+  /** The agent reports its own failures, and pruning can run before the first backup. */
   AGENT_HEALTH;
 
   public static ProgramVersion ofNumber(String number) {

@@ -79,6 +79,11 @@ public final class History {
     return RepositoryCreation.run(admin, ledger, restic);
   }
 
+  /** Returns whether the cluster has opened a repository, at any location and with any release. */
+  boolean hasUsedRepository() {
+    return ledger.get(BackupLedger.HISTORY_KEY).isPresent() || ledger.hasBackups();
+  }
+
   private String location() {
     return settings.repositoryName() + " " + settings.startOver();
   }
