@@ -90,6 +90,46 @@ class SharedRepositoryTest {
   }
 
   @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      true | Application | source: {repoURL: r, path: apps/events}, syncPolicy: {syncOptions: [Replace=true]}
+      true | Application | sources: [{repoURL: r, path: apps, directory: {recurse: true}}], syncPolicy: {syncOptions: [Replace=true]}
+      true | ApplicationSet | generators: [{git: {directories: [{path: apps/*}]}}], template: {spec: {source: {repoURL: r, path: "{{path}}"}, syncPolicy: {syncOptions: [Replace=true]}}}
+      false | Application | source: {repoURL: r, path: apps/other}, syncPolicy: {syncOptions: [Replace=true]}
+      false | Application | source: {repoURL: r, path: apps/events}, syncPolicy: {syncOptions: [Replace=false, ServerSideApply=true]}
+      """)
+  void reportsApplicationThatReplacesReservedVolume(boolean isReported, String kind, String spec)
+      throws IOException {
+    tree.write("apps/events/kafka.yaml", kafka(), volume("claimRef: {name: data-events-0},"));
+    tree.write("apps/other/map.yaml", configMap("b"));
+    tree.write("gitops/deployer.yaml", gitOps(kind, spec));
+    assertEquals(isReported ? "KK9012 WARNING gitops/deployer.yaml" : "", tree.findings("KK9012"));
+  }
+
+  /** Kubernetes binds a volume without a claimRef again, and a uid in Git survives a sync. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ''
+      claimRef: {name: data-events-0, uid: 5a0e6c1d},
+      claimRef: {name: database},
+      """)
+  void acceptsReplaceIfNoVolumeOfKafkaStaysUnbound(String claimRef) throws IOException {
+    String spec =
+        "source: {repoURL: r, path: apps/events}, syncPolicy: {syncOptions: [Replace=true]}";
+    tree.write("apps/events/kafka.yaml", kafka(), volume(claimRef));
+    tree.write("gitops/deployer.yaml", gitOps("Application", spec));
+    assertEquals("", tree.findings("KK9012"));
+  }
+
+  private static String volume(String claimRef) {
+    return """
+        {apiVersion: v1, kind: PersistentVolume, metadata: {name: events}, spec: {%s
+          capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce], local: {path: /mnt/events},
+          nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
+            {key: kubernetes.io/hostname, operator: In, values: [a]}]}]}}}}
+        """.formatted(claimRef);
+  }
+
+  @ParameterizedTest
   @CsvSource({"x, 1", "x\", 3", "ü, 2", "€, 3", "😀, 4"})
   void measuresLargeObjectsInBytesOfJson(String text, int bytes) throws IOException {
     tree.write("kafka.yaml", kafka());

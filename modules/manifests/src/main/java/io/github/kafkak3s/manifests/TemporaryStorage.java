@@ -9,23 +9,45 @@ import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A volume with a log directory, in a part of the Kubernetes node that Linux does not preserve.
+ * A volume with a log directory, in a part of the Kubernetes node that Linux or K3s does not
+ * preserve.
  *
- * @param root the node's temporary directory, such as {@code /tmp}
+ * @param root the node's directory that is cleaned, such as {@code /tmp}
  */
-public record TemporaryStorage(KafkaNode owner, String root, SourceLocation location) {
-  /** udisks mounts real disks below /run/media, and Docker Desktop below /run/desktop. */
-  private static final Pattern TEMPORARY_PATH =
-      Pattern.compile("((?:/var)?/(?:tmp|run(?!/media/|/desktop/))|/dev/shm)(?:/.*)?");
+public record TemporaryStorage(
+    KafkaNode owner, String root, Cleanup cleanup, SourceLocation location) {
+  /** The event that deletes the files below some directories. */
+  public enum Cleanup {
+    /** udisks mounts real disks below /run/media, and Docker Desktop below /run/desktop. */
+    REBOOT("/tmp|(?:/var)?/run(?!/media/|/desktop/)|/dev/shm"),
+    EXPIRY("/var/tmp"),
+    /** The directories that {@code k3s-uninstall.sh} and {@code k3s-agent-uninstall.sh} delete. */
+    K3S_UNINSTALL("/var/lib/rancher/k3s|/var/lib/kubelet|/etc/rancher/k3s");
+
+    private final Pattern paths;
+
+    Cleanup(String roots) {
+      this.paths = Pattern.compile("(" + roots + ")(?:/.*)?");
+    }
+
+    private static Optional<Cleanup> of(String path) {
+      return Stream.of(values())
+          .filter(each -> each.paths.matcher(path).matches())
+          .findFirst();
+    }
+
+    private String rootOf(String path) {
+      return paths.matcher(path).replaceFirst("$1");
+    }
+  }
 
   public static List<TemporaryStorage> findAllIn(ManifestModel bundle, KafkaCluster cluster) {
     List<K8sObject> volumes = PersistentVolume.findAllIn(bundle.set().objects()).stream()
-        .filter(volume ->
-            volume.hostPath().filter(TEMPORARY_PATH.asMatchPredicate()).isPresent())
+        .filter(volume -> volume.hostPath().flatMap(Cleanup::of).isPresent())
         .map(PersistentVolume::object)
         .toList();
     List<TemporaryStorage> found = new ArrayList<>();
@@ -41,6 +63,7 @@ public record TemporaryStorage(KafkaNode owner, String root, SourceLocation loca
                   node,
                   volume.hostPath().orElseThrow(),
                   volume.object().locationOf("spec", source, "path"))
+              .filter(storage -> !storage.isLocalPathDirectory(volume))
               .ifPresent(found::add);
         }
       }
@@ -50,14 +73,20 @@ public record TemporaryStorage(KafkaNode owner, String root, SourceLocation loca
 
   private static Optional<TemporaryStorage> of(
       KafkaNode node, String path, SourceLocation location) {
-    Matcher match = TEMPORARY_PATH.matcher(path);
-    return match.matches()
-        ? Optional.of(new TemporaryStorage(node, match.group(1), location))
-        : Optional.empty();
+    return Cleanup.of(path)
+        .map(cleanup -> new TemporaryStorage(node, cleanup.rootOf(path), cleanup, location));
   }
 
-  /** Returns false for {@code /var/tmp}, from which files are deleted by age instead. */
+  /** A declared directory of local-path is as safe as it was before it was declared. */
+  private boolean isLocalPathDirectory(PersistentVolume volume) {
+    return cleanup == Cleanup.K3S_UNINSTALL
+        && volume
+            .directory()
+            .filter(each -> each.wasProvisionedFor(owner.namespace(), volume.claimName()))
+            .isPresent();
+  }
+
   public boolean isEmptiedByReboot() {
-    return !root.equals("/var/tmp");
+    return cleanup == Cleanup.REBOOT;
   }
 }

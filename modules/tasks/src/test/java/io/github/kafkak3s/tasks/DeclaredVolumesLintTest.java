@@ -91,6 +91,18 @@ class DeclaredVolumesLintTest {
       volumes: 2, path: [/mnt/a, /tmp/b]    | [ERROR]   | false
       directories: {data-kafka-1: /tmp/one} | [WARNING] | false
       path: /var/tmp/kafka                  | [WARNING] | true
+      path: /var/lib/rancher/k3s/storage    | [WARNING] | true
+      path: /var/lib/rancher/k3s/           | [WARNING] | true
+      path: /var/lib/kubelet/kafka          | [WARNING] | true
+      path: /etc/rancher/k3s/kafka          | [WARNING] | true
+      volumes: 2, path: [/mnt/a, /var/lib/rancher/k3s/b] | [WARNING] | true
+      volumes: 2, path: [/tmp/a, /var/lib/rancher/k3s/b] | [ERROR, WARNING] | false
+      directories: {data-kafka-1: /var/lib/rancher/k3s/storage/one} | [WARNING] | true
+      directories: {data-kafka-1: /var/lib/rancher/k3s/storage/pvc-d4f87f4b-07e1-40b4-a7b1-2f0721340d7c_kafka_data-kafka-1} | [] | true
+      directories: {data-kafka-1: /tmp/pvc-d4f87f4b-07e1-40b4-a7b1-2f0721340d7c_kafka_data-kafka-1} | [WARNING] | false
+      path: /var/lib/rancher/k3s-volumes    | []        | true
+      path: /var/lib/rancher                | []        | true
+      path: /mnt/var/lib/rancher/k3s        | []        | true
       path: /run/media/ops/ssd              | []        | true
       path: /tmpdisk/kafka                  | []        | true
       path: /mnt/tmp                        | []        | true
@@ -110,6 +122,27 @@ class DeclaredVolumesLintTest {
     assertEquals(
         List.of(Severity.WARNING), found.stream().map(Finding::severity).toList());
     assertEquals(STORAGE + "path", found.get(0).location().pointer());
+  }
+
+  @Test
+  void warnsOfPatchThatMakesArgoCdReplaceTheVolumes() throws IOException {
+    String storage = "nodes: [a, b, c]";
+    String volume = compile("required", storage, "")
+        .bundles()
+        .get(0)
+        .files()
+        .get("kafka-0.data-persistentvolume.yaml");
+    String name = volume.replaceFirst("(?s).*?\n  name: (\\S+).*", "$1");
+    String patch =
+        "patches: [{target: {kind: PersistentVolume, name: " + name + "}, patch: [{op: replace,"
+            + " path: /metadata/annotations/argocd.argoproj.io~1sync-options, value: Replace=true}]}]";
+
+    assertEquals(List.of(), findings("KK9012", "required", storage, ""));
+    assertEquals(
+        List.of(Severity.WARNING),
+        findings("KK9012", "required", storage, patch).stream()
+            .map(Finding::severity)
+            .toList());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
@@ -110,9 +111,16 @@ public record GitOpsDeployer(K8sObject object, String path, Map<String, YamlMap.
    * Returns whether an Argo CD sync option, such as {@code Replace=true}, is set for all objects.
    */
   public boolean hasSyncOption(String option) {
-    return argoCdSpec(object)
-        .filter(spec -> spec.textsAt("syncPolicy", "syncOptions").contains(option))
-        .isPresent();
+    return findSyncOption(option).isPresent();
+  }
+
+  /** Returns the location of an Argo CD sync option that is set for all objects. */
+  public Optional<SourceLocation> findSyncOption(String option) {
+    return argoCdSpec(object).stream()
+        .flatMap(spec -> spec.itemsAt("syncPolicy", "syncOptions").stream())
+        .filter(item -> item.textAt().equals(option))
+        .map(YamlNode::location)
+        .findFirst();
   }
 
   /** Returns the namespace for objects that specify none, if the deployer sets one. */

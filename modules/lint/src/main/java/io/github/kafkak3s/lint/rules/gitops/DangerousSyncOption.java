@@ -8,12 +8,14 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.ReservedVolume;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.List;
 import java.util.Set;
 
-/** KK9012: reports sync options that delete and recreate objects that hold data. */
+/** KK9012: reports sync options that recreate objects that hold data, or unbind volumes. */
 public final class DangerousSyncOption implements LintRule {
   private static final Set<String> KINDS_WITH_DATA = Set.of("StatefulSet", "PersistentVolumeClaim");
   /**
@@ -21,6 +23,8 @@ public final class DangerousSyncOption implements LintRule {
    * combination with this option.
    */
   private static final String FORCE_SYNC_OPTION = "Force=true";
+
+  private static final String REPLACE_SYNC_OPTION = "Replace=true";
 
   private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
 
@@ -34,6 +38,47 @@ public final class DangerousSyncOption implements LintRule {
     if (!holding.isEmpty()) {
       objects.forEach(object -> checkApplication(object, reporter));
     }
+    checkReplacedVolumes(bundle, reporter);
+  }
+
+  /** Replacing a volume removes the uid that Kubernetes has added to its {@code claimRef}. */
+  private static void checkReplacedVolumes(ManifestModel bundle, Reporter reporter) {
+    List<K8sObject> volumes = ReservedVolume.findAllIn(bundle).stream()
+        .map(reserved -> reserved.volume().object())
+        .filter(volume -> volume.node().at("spec", "claimRef", "uid") == null)
+        .toList();
+    for (K8sObject volume : volumes) {
+      if (volume.hasSyncOption(REPLACE_SYNC_OPTION)) {
+        reportReplace(volume, syncOptionsLocation(volume), reporter);
+      }
+    }
+    if (volumes.stream().allMatch(bundle.set()::isImported)) {
+      return;
+    }
+    for (GitOpsDeployer deployer : bundle.set().deployers()) {
+      K8sObject application = deployer.object();
+      deployer
+          .findSyncOption(REPLACE_SYNC_OPTION)
+          .ifPresent(location -> reportReplace(application, location, reporter));
+    }
+  }
+
+  private static void reportReplace(K8sObject object, SourceLocation location, Reporter reporter) {
+    reporter
+        .at(
+            object,
+            location,
+            "%s is enabled for %s, so Argo CD replaces PersistentVolumes of Kafka"
+                .formatted(REPLACE_SYNC_OPTION, object.quotedName()))
+        .affectsKafka()
+        .consequence(
+            "a sync unbinds each replaced volume, so its PVC becomes Lost and its pod stays Pending after the next restart. If the admission policy protects the volumes, the sync fails instead")
+        .help("remove Replace=true. If another object needs it, annotate only that object");
+  }
+
+  private static SourceLocation syncOptionsLocation(K8sObject object) {
+    return object.keyLocationOf(
+        "metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
   }
 
   private static boolean ownsStrimziPods(K8sObject object) {
@@ -42,10 +87,9 @@ public final class DangerousSyncOption implements LintRule {
 
   private static void checkAnnotations(K8sObject object, Reporter reporter) {
     if (object.hasSyncOption(FORCE_SYNC_OPTION)) {
-      SourceLocation location = object.keyLocationOf(
-          "metadata", "annotations", K8sObject.ARGO_CD_SYNC_OPTIONS_ANNOTATION);
-      Reporter.FindingBuilder report = report(location, FORCE_SYNC_OPTION, object, reporter);
-      if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption("Replace=true")) {
+      Reporter.FindingBuilder report =
+          report(syncOptionsLocation(object), FORCE_SYNC_OPTION, object, reporter);
+      if (object.hasKind("PersistentVolumeClaim") && object.hasSyncOption(REPLACE_SYNC_OPTION)) {
         report
             .severity(ERROR)
             .consequence(
