@@ -20,6 +20,8 @@ final class ContainerLogCache {
 
   private final Map<String, String> kubeletErrors = new ConcurrentHashMap<>();
 
+  private final Map<String, Optional<String>> returnedKubeletErrors = new ConcurrentHashMap<>();
+
   ContainerLogCache(ClusterQueries queries, FailedQueries failures) {
     this.queries = queries;
     this.failures = failures;
@@ -62,8 +64,10 @@ final class ContainerLogCache {
 
   /**
    * Returns the error of a completed log query for which the pod's Kubernetes node did not respond.
+   * The first result for a pod is kept, so that a late query cannot change it during a diagnosis.
    */
   Optional<String> kubeletError(String pod) {
-    return Optional.ofNullable(kubeletErrors.get(pod));
+    return returnedKubeletErrors.computeIfAbsent(
+        pod, name -> Optional.ofNullable(kubeletErrors.get(name)));
   }
 }
