@@ -87,3 +87,14 @@ tests:
       - expr: count by (alertname, pod) (max_over_time(ALERTS{alertstate="firing", alertname=~"Kafka(Replica|Disk|Peer|Clock|PartitionsBelow).*"}[70m]))
         eval_time: 70m
         exp_samples: []
+  - name: a part of the agent that keeps failing fires, and a short failure does not
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_agent_failures{kafka_cluster="kafka/kafka", pod="kafka-0", part="scrubber"}', values: 1x30}
+      - {series: 'kafka_node_agent_failures{kafka_cluster="kafka/kafka", pod="kafka-0", part="replica-report"}', values: 1x8 stale}
+      - {series: 'kafka_node_agent_failures{kafka_cluster="kafka/other", pod="other-0", part="scrubber"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (pod, part, severity) (max_over_time(ALERTS{alertstate="firing", alertname="KafkaAgentFailing"}[30m]))
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{pod="kafka-0", part="scrubber", severity="warning"}', value: 1}

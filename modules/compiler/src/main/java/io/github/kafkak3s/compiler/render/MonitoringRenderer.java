@@ -48,6 +48,7 @@ public final class MonitoringRenderer {
             + (UsagePort.isScraped(cluster) ? readTemplate("usage-alerts.yaml") : "")
             + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
             + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
+            + (cluster.has(Feature.AGENT_HEALTH) ? readTemplate("agent-alerts.yaml") : "")
             + provisionerAlerts(cluster),
         cluster));
     return GenericObject.createCustomResource(
