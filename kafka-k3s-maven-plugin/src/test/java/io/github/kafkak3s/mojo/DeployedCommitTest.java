@@ -45,6 +45,38 @@ class DeployedCommitTest extends ScriptedGitCases {
   }
 
   @Test
+  void rejectedChangeStartsWithHintAndHasPlanOnlyIfManifestsAreCommitted() throws Exception {
+    String hintFirst = "\\AIf \\S*deploy/kafka was never applied to a cluster, delete it";
+    regenerate(FILE, OUTPUT, KAFKA_YAML);
+    write(FILE, ONE_BROKER);
+
+    for (String script : List.of("true", "init; git add " + FILE + "; git commit -qm Start")) {
+      shell(".", script);
+      runGoal(generate, FILE, OUTPUT)
+          .failed()
+          .printsMatch(hintFirst)
+          .printsMatch("read the plan in \\S*plan.md")
+          .prints("KK9505")
+          .omits("Deletes records");
+    }
+    assertTrue(shell(".", "find . -name plan.md -exec cat {} +").contains("Deletes records"));
+
+    shell(".", "commit");
+    runGoal(generate, FILE, OUTPUT).failed().printsMatch(hintFirst).prints("Deletes records");
+
+    shell(".", "rm -r " + OUTPUT + "/kafka");
+    runGoal(generate, FILE, OUTPUT).passed().omits("never applied");
+  }
+
+  @Test
+  void listsBranchesIfBaseIsMistyped() throws Exception {
+    push(KAFKA_YAML);
+
+    checkAgainst("master", FILE, OUTPUT).failed().prints("(found: main)").omits("git fetch");
+    checkAgainst("main", FILE, OUTPUT).passed();
+  }
+
+  @Test
   void plansMoveOfEnvironmentsThatShareTheirName() throws Exception {
     push(TWO_ENVIRONMENTS);
     shell(".", "git checkout -q -b topic; git mv app infra; commit");

@@ -63,6 +63,9 @@ public record Base(Kind kind, String revision) {
           "the clone does not have this commit, which a force push may have replaced. If the server no longer has it either, set -Dkafka-k3s.base to the commit that the cluster runs. Otherwise, run this command before Maven: git fetch origin "
               + revision);
     }
+    if (kind == Kind.CONFIGURED && repository.findCommit(revision).isEmpty()) {
+      throw new GitException(repository.describeUnknownBase(revision, historyAdvice));
+    }
     return kind == Kind.TARGET || kind == Kind.CONFIGURED
         ? repository.mergeBase(revision, historyAdvice)
         : repository.commit(revision, historyAdvice);

@@ -73,6 +73,14 @@ public record GitCheckout(String prefix, String url, String branch) {
     return new Git(directory).runForOutput("log", "-1", "--format=%h", "-G" + text, "--", ".");
   }
 
+  /** Returns whether a commit has changed a file under a directory. False outside a repository. */
+  public static boolean hasCommitted(Path directory) {
+    return isWorkingTree(directory)
+        && new Git(directory)
+            .runForOutput("log", "-1", "--format=%h", "--", ".")
+            .isPresent();
+  }
+
   /**
    * Converts a remote address to a URL that a cluster can use, or returns empty for a local path.
    * Removes passwords and tokens, but keeps the user name for SSH.

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.git;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
 
 /** The repository of a working tree, which can be a linked worktree or a submodule. */
 public final class GitRepository {
+  private static final int MAX_LISTED_BRANCHES = 10;
+
   private final Git git;
   private final boolean isShallow;
 
@@ -141,6 +144,45 @@ public final class GitRepository {
   /** Returns whether {@code git add} would skip a file. The file need not exist. */
   public boolean ignores(String path) {
     return git.runForOutput("check-ignore", "--", path).isPresent();
+  }
+
+  /** Returns the error for a base that the user has set, and may have mistyped. */
+  String describeUnknownBase(String revision, String historyAdvice) {
+    List<String> branches = branchNames();
+    String choice = branches.isEmpty()
+        ? "Set -Dkafka-k3s.base to the commit that the cluster runs"
+        : "Set -Dkafka-k3s.base to the branch that is deployed (found: %s)"
+            .formatted(abbreviate(branches));
+    if (git.runForOutput("remote").isEmpty()) {
+      return "the repository does not have this commit, and has no remote. " + choice;
+    }
+    // A fetch creates no local branch, so it cannot help if the branch is already there as
+    // origin's.
+    if (branches.contains("origin/" + revision)) {
+      return "the clone does not have this commit. Set -Dkafka-k3s.base to origin/" + revision;
+    }
+    // A CI clone often has only the branch under test, which must not be offered as the base.
+    if (revision.startsWith("origin/")) {
+      return "the clone does not have this commit. " + fetchAdvice(revision, historyAdvice);
+    }
+    return "the clone does not have this commit. %s, or fetch the commit. %s"
+        .formatted(choice, fetchAdvice(revision, historyAdvice));
+  }
+
+  /** Returns the local branches and then the remote branches, without origin/HEAD. */
+  private List<String> branchNames() {
+    String unlessSymbolic = "--format=%(if)%(symref)%(then)%(else)%(refname:short)%(end)";
+    return git.runForOutput("for-each-ref", unlessSymbolic, "refs/heads", "refs/remotes").stream()
+        .flatMap(String::lines)
+        .filter(name -> !name.isEmpty())
+        .toList();
+  }
+
+  private static String abbreviate(List<String> branches) {
+    int omitted = branches.size() - MAX_LISTED_BRANCHES;
+    return omitted <= 0
+        ? Texts.joinWithAnd(branches)
+        : String.join(", ", branches.subList(0, MAX_LISTED_BRANCHES)) + " and " + omitted + " more";
   }
 
   private String fetchAdvice(String revision, String historyAdvice) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.git;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
@@ -51,6 +52,44 @@ class GitRepositoryTest {
     assertEquals(
         "the clone does not have the merge base of the branches. " + fetch,
         comparisonError(List.of("git"), clone, "unrelated"));
+  }
+
+  @Test
+  void listsBranchesIfConfiguredBaseIsUnknown(@TempDir Path directory) throws Exception {
+    Path origin = createRepository(directory.resolve("origin"));
+    run(directory, "git clone -q origin clone");
+    Path clone = directory.resolve("clone");
+    String choice = "Set -Dkafka-k3s.base to the branch that is deployed (found: ";
+
+    assertEquals(
+        "the repository does not have this commit, and has no remote. " + choice
+            + "main and unrelated)",
+        baseError(origin, "master"));
+    assertEquals(
+        "the clone does not have this commit. " + choice
+            + "main, origin/main and origin/unrelated),"
+            + " or fetch the commit. Run this command before Maven: git fetch origin",
+        baseError(clone, "master"));
+
+    run(origin, "for number in 0 1 2 3 4 5 6 7 8 9; do git branch work-$number; done");
+    run(clone, "git fetch -q origin");
+    assertTrue(baseError(origin, "origin/main").endsWith("work-6, work-7 and 2 more)"));
+    assertEquals(
+        "the clone does not have this commit. Set -Dkafka-k3s.base to origin/work-9",
+        baseError(clone, "work-9"));
+    assertEquals("", baseError(clone, "origin/work-9"));
+    assertEquals(
+        comparisonError(List.of("git"), clone, "origin/new"), baseError(clone, "origin/new"));
+    assertEquals("", baseError(origin, "main"));
+  }
+
+  private static String baseError(Path directory, String revision) {
+    try {
+      Base.configured(revision).resolveIn(GitRepository.containing(directory, NO_GIT_CONFIG), "");
+      return "";
+    } catch (GitException e) {
+      return e.getMessage();
+    }
   }
 
   private static String comparisonError(List<String> program, Path directory, String revision) {

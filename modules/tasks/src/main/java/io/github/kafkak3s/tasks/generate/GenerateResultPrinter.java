@@ -80,12 +80,29 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
         .anyMatch(name -> name.startsWith(project.relativeOutputPath() + "/" + directory + "/"));
   }
 
+  /**
+   * Prints the plan, after the hint for a cluster that was never deployed. Omits the plan of a
+   * rejected change if the manifests were never committed, because there probably is no cluster.
+   */
+  void printPlan(PlanStep plan, Findings transitions) {
+    Optional<String> hint = undeployedClusterHint(transitions);
+    hint.ifPresent(project.log()::warn);
+    if (hint.isPresent() && !GitCheckout.hasCommitted(project.outputDirectory())) {
+      project
+          .log()
+          .info("If the cluster is running, read the plan in " + plan.markdownDisplayPath());
+    } else {
+      plan.print(compilation);
+    }
+  }
+
   /** Prints the findings of the transition rules, and fails if any is an error. */
   void failOnBreakingChanges(Findings transitions) throws TaskFailureException {
     try {
       new OutputDirectory(project).failOnErrors(transitions);
     } catch (TaskFailureException e) {
-      throw new TaskFailureException(e.getMessage() + undeployedClusterHint(transitions), e);
+      String hint = undeployedClusterHint(transitions).map(text -> "\n" + text).orElse("");
+      throw new TaskFailureException(e.getMessage() + hint, e);
     }
   }
 
@@ -97,9 +114,9 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
 
   /**
    * Returns a hint that explains how to get past a breaking-change error if the cluster was never
-   * deployed, as is common in new projects. Returns an empty string if there is no such error.
+   * deployed, as is common in new projects. Returns empty if there is no such error.
    */
-  private String undeployedClusterHint(Findings transitions) {
+  private Optional<String> undeployedClusterHint(Findings transitions) {
     String output = project.relativeOutputPath() + "/";
     String directories = transitions.sorted().stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
@@ -109,10 +126,10 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
         .distinct()
         .collect(Collectors.joining(" and "));
     return directories.isEmpty()
-        ? ""
-        : ("\nIf %s was never applied to a cluster, delete it, or restore from Git the"
+        ? Optional.empty()
+        : Optional.of(("If %s was never applied to a cluster, delete it, or restore from Git the"
                 + " version that was last applied. Then run the generate goal again")
-            .formatted(directories);
+            .formatted(directories));
   }
 
   /**

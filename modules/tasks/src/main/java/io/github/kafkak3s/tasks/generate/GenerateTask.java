@@ -49,8 +49,9 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
       throws TaskFailureException {
     Findings findings = new Findings();
     BundleChanges changes =
-        plan.compareAndPrint(DeployedBundles.inOutputDirectory(step), compiled, accepted, findings);
+        plan.compare(DeployedBundles.inOutputDirectory(step), compiled, accepted, findings);
     GenerateResultPrinter printer = new GenerateResultPrinter(step.project(), compiled);
+    printer.printPlan(plan, findings);
     printer.failOnBreakingChanges(findings);
     printer.warnIfAcceptIsUnused(accepted, changes);
     Compilation result = step.recompileWithAcceptedChanges(changes.acceptedRuleIds(), compiled);

@@ -132,7 +132,7 @@ final class PlanStep {
             && change.section() != Change.Section.GUARANTEES);
   }
 
-  private String markdownDisplayPath() {
+  String markdownDisplayPath() {
     return project
         .paths()
         .displayPath(project.module().executionDirectory().resolve(MARKDOWN_FILE));
