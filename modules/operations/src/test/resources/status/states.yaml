@@ -2388,6 +2388,12 @@ changes:
   PersistentVolumeClaim/data-kafka-2: {status: {phase: Lost}}
   PersistentVolume/*: null
 ---
+state: declared volumes of all PVCs were deleted
+bundle: volumes
+changes:
+  PersistentVolumeClaim/*: {status: {phase: Lost}}
+  PersistentVolume/*: null
+---
 state: declared volume of a Lost PVC is reserved for another name
 bundle: volumes
 changes:

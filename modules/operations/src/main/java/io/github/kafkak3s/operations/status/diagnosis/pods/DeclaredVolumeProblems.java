@@ -127,12 +127,20 @@ public record DeclaredVolumeProblems(StatusContext context) {
     return context.committed().declaredVolumes().stream()
         .filter(declared -> declared.pvcName().equals(claim.name()))
         .findFirst()
-        .map(declared -> diagnoseMissingVolume(declared.name())
+        .map(declared -> diagnoseMissingVolume(
+                declared.name(), DeclaredVolumeMessages.missingVolume(context))
             .orElseGet(() -> diagnoseUnboundVolume(declared, claim)));
   }
 
-  /** Returns the problem if a PersistentVolume is declared, and is known not to exist. */
-  Optional<Problem> diagnoseMissingVolume(String name) {
+  /** Explains why a PVC is Lost, or returns empty unless a declared volume was deleted. */
+  Optional<Problem> diagnoseDeletedVolume(K8sObject claim) {
+    return diagnoseMissingVolume(
+        claim.node().textAt("spec", "volumeName"),
+        VolumeMessages.deletedDeclaredVolume(context, claim.name()));
+  }
+
+  /** Returns the given problem if a PersistentVolume is declared, and is known not to exist. */
+  private Optional<Problem> diagnoseMissingVolume(String name, Problem problem) {
     boolean isDeclared = context.committed().declaredVolumes().stream()
         .anyMatch(each -> each.name().equals(name));
     if (!isDeclared
@@ -140,8 +148,7 @@ public record DeclaredVolumeProblems(StatusContext context) {
         || context.nodes().findVolume(name).isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(DeclaredVolumeMessages.missingVolume(context)
-        .withExplainedDifference("PersistentVolume", name, ""));
+    return Optional.of(problem.withExplainedDifference("PersistentVolume", name, ""));
   }
 
   private Problem diagnoseUnboundVolume(ReservedVolume declared, K8sObject claim) {

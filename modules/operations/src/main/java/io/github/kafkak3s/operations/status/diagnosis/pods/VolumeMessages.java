@@ -23,6 +23,16 @@ final class VolumeMessages {
     return context.kubectlCommand("annotate pvc " + pvc + " pv.kubernetes.io/bind-completed-");
   }
 
+  /** Applying the volume is not enough, because its {@code claimRef} then lacks the PVC's uid. */
+  static Problem deletedDeclaredVolume(StatusContext context, String pvc) {
+    return Problem.error("PVC " + pvc + " is in the phase Lost, because its declared"
+            + " PersistentVolume was deleted. That leaves the files intact")
+        .withSteps(
+            "apply the manifests, to recreate the PersistentVolume: " + context.applyCommand(),
+            "bind the PVC again: " + bindCommand(context, pvc))
+        .withQuotedValues(pvc);
+  }
+
   static Problem lostPvc(StatusContext context, String pvc) {
     return Problem.error("PVC " + pvc
             + " is in the phase Lost, because its PersistentVolume was deleted or replaced")

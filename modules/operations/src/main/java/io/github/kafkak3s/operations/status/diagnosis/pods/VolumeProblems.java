@@ -45,7 +45,7 @@ record VolumeProblems(StatusContext context) {
     Optional<PersistentVolume> found = context.nodes().volumeOfPvc(claim);
     if (found.isEmpty()) {
       return new DeclaredVolumeProblems(context)
-          .diagnoseMissingVolume(claim.node().textAt("spec", "volumeName"))
+          .diagnoseDeletedVolume(claim)
           .orElseGet(() -> VolumeMessages.lostPvc(context, claim.name()));
     }
     PersistentVolume volume = found.get();
