@@ -3,6 +3,8 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.kafkak3s.faults.history.Event.Disturbance;
+import io.github.kafkak3s.faults.history.Event.FaultInjected;
+import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
 import io.github.kafkak3s.faults.history.Event.Recovered;
 import io.github.kafkak3s.faults.history.Event.RestartsAllowed;
@@ -11,6 +13,7 @@ import io.github.kafkak3s.faults.schedule.ActiveFaults;
 import io.github.kafkak3s.faults.schedule.Fault;
 import io.github.kafkak3s.faults.schedule.Step;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -37,6 +40,7 @@ final class FaultInjector {
     // A broker shuts down only if the disks of other brokers respond.
     boolean allDisksHang = fault == Fault.HANG && step.nodes().containsAll(Lab.KAFKA_NODES);
     boolean isSmallClockStep = fault == Fault.CLOCK && step.otherArguments().matches("[-+]1m");
+    history.append(new FaultInjected(now));
     Set<String> commands = new LinkedHashSet<>();
     for (int node : step.nodes()) {
       String label = (fault.keyword() + " " + node + " " + step.otherArguments()).strip();
@@ -120,6 +124,13 @@ final class FaultInjector {
   void waivePromise() {
     active.waivePromise();
     recordLimit();
+  }
+
+  /** Lets the power cut that has just happened lose the writes of its last moments. */
+  void allowLoss(Duration duration) {
+    long now = System.currentTimeMillis();
+    history.append(new LossAllowed(now, now - duration.toMillis()));
+    site.retire();
   }
 
   void markRecovered() {

@@ -1,32 +1,42 @@
 package io.github.kafkak3s.e2e;
 
+import static io.github.kafkak3s.faults.schedule.Schedule.CHECKLIST;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.faults.schedule.Schedule;
-import io.github.kafkak3s.loopback.Runbook;
+import io.github.kafkak3s.faults.schedule.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The lab with a cluster that Flux has deployed for the fault test. */
 final class FaultSite {
-  private static final String CHECKLIST = "checklist";
   private static final String BLOCKED_AT_FIRST = "blocked-at-first";
   private static final String RELEASED = "released/";
   private static final Pattern NAMESPACE = Pattern.compile("namespace: ([a-z0-9-]+)");
+  private static final Pattern NODE_AND_PATH =
+      Pattern.compile("(?s)- node-([0-9])\n.* path: (\\S+)");
 
   private final String name;
+  private final Set<Variant> variants;
   private final TestCluster cluster;
   private final Lab lab;
   private TestNamespace clientNamespace;
   private boolean isReusable;
   private int runs;
 
-  /** Takes {@code checklist}, {@code released/<case>}, or the name of a file in faults/clusters. */
-  FaultSite(String name) throws IOException {
+  /**
+   * Takes {@code checklist} with its variants, {@code released/<case>}, or the name of a file in
+   * faults/clusters.
+   */
+  FaultSite(String name, Set<Variant> variants) throws IOException {
     this.name = name;
+    this.variants = variants;
     this.cluster = TestCluster.inNamespace(namespaceOf(name));
     this.lab = Lab.withOneServer(cluster);
   }
@@ -56,6 +66,9 @@ final class FaultSite {
                   : Files.readString(
                       Schedule.DIRECTORY.resolveSibling("clusters").resolve(name + ".yaml")));
       project().mvn("generate");
+    }
+    if (name.equals(CHECKLIST)) {
+      createVolumeDirectories();
     }
     project().mvn("secrets");
     cluster.applyManifests();
@@ -100,44 +113,30 @@ final class FaultSite {
     }
   }
 
-  /** Provides the checklist's directories and backup storage, and returns its kafka.yaml. */
+  /** Provides the checklist's backup storage, and returns its kafka.yaml. */
   private String prepareChecklist() throws IOException {
     TestNamespace storage = lab.onClientNode(new BackupFixture(cluster)::startStorage);
+    return new ChecklistFile(namespace().name(), clientNamespace.name(), storage.name())
+        .with(variants);
+  }
+
+  /** Creates an empty directory for each declared volume. */
+  private void createVolumeDirectories() throws IOException {
     for (int node : Lab.KAFKA_NODES) {
-      lab.runOnNode(
-          node,
-          "rm -rf /mnt/kafka/%1$s; mkdir -p /mnt/kafka/%1$s/data-kafka-%2$s; sync -f /mnt/kafka"
-              .formatted(namespace().name(), node - 1));
+      lab.runOnNode(node, "rm -rf /mnt/kafka/" + namespace().name());
     }
-    String file = Runbook.inLanguage("docs/production.md", "yaml")
-        .findBlock(
-            "kind: KafkaCluster",
-            "namespace: kafka",
-            "namespace: " + namespace().name(),
-            "namespace: shop",
-            "namespace: " + clientNamespace.name(),
-            "https://s3.example.com",
-            "http://s3." + storage.name() + ".svc:9000",
-            "secret: backup-storage",
-            "secret: storage",
-            // Starts then load a metadata snapshot, as they do in a cluster that is over an hour
-            // old.
-            "\n  config:\n",
-            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n",
-            // The workload creates its own topics.
-            "writes: [orders.placed]",
-            "superUser: true",
-            "replicas: 3\n",
-            "replicas: 3\n      " + TestCluster.QUICK_START_FIELD + "\n",
-            // The storage without TLS and the superuser are warnings.
-            "failOn: warning",
-            "failOn: error");
-    // The lab has neither the exporter's image nor the Prometheus Operator.
-    return file.replaceFirst("(?m)^  metrics:.*\n(    .*\n)+", "");
+    for (Path file :
+        Lab.list(project().directory().resolve("deploy/kafka"), "*-persistentvolume.yaml")) {
+      Matcher volume = NODE_AND_PATH.matcher(Files.readString(file));
+      assertTrue(volume.find(), file + " has no node or path");
+      lab.runOnNode(
+          Integer.parseInt(volume.group(1)),
+          "mkdir -p " + volume.group(2) + "; sync -f /mnt/kafka");
+    }
   }
 
   boolean canRun(Schedule schedule) {
-    return isReusable && schedule.cluster().equals(name);
+    return isReusable && schedule.cluster().equals(name) && schedule.variants().equals(variants);
   }
 
   /** Makes the next schedule deploy a new cluster. */

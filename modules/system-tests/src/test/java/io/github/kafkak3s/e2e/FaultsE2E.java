@@ -36,7 +36,7 @@ class FaultsE2E {
     Schedule schedule = Schedule.load(name);
     if (site == null || !site.canRun(schedule)) {
       deleteCluster();
-      site = new FaultSite(schedule.cluster());
+      site = new FaultSite(schedule.cluster(), schedule.variants());
       site.deploy();
     }
     new ScheduleRun(site, schedule).runAndCheck();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A running Kafka node, which a test reaches through the process table of a lab node, without the
@@ -43,12 +44,26 @@ record KafkaProcess(Lab lab, int node, Path process, Properties config) {
   }
 
   boolean hasRole(String role) {
-    return config.getProperty("process.roles").contains(role);
+    return roles().contains(role);
   }
 
-  /** Returns the directory of a replica, as the host sees it. */
+  String roles() {
+    return config.getProperty("process.roles");
+  }
+
+  /**
+   * Returns the directory of a replica, as the host sees it. That of a missing replica does not
+   * exist.
+   */
   Path replicaDirectory(String partition) {
-    return Path.of(process + "/root" + config.getProperty("log.dirs"), partition);
+    List<Path> candidates = Stream.of(config.getProperty("log.dirs").split(","))
+        .map(logDirectory -> Path.of(process + "/root" + logDirectory, partition))
+        .toList();
+    return candidates.stream().filter(Files::exists).findFirst().orElse(candidates.get(0));
+  }
+
+  boolean isRunning() {
+    return Files.exists(process);
   }
 
   /** Converts a path in the container from the host's view to the node's view. */

@@ -4,15 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.faults.checker.Checker;
-import io.github.kafkak3s.faults.checker.Rule;
+import io.github.kafkak3s.faults.history.Event.LossAllowed;
+import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
 import io.github.kafkak3s.faults.history.Event.PartitionRead;
 import io.github.kafkak3s.faults.history.Event.ReplicaRead;
 import io.github.kafkak3s.faults.history.Event.Restarted;
 import io.github.kafkak3s.faults.history.Event.StatusReported;
+import io.github.kafkak3s.faults.history.Event.Verified;
+import io.github.kafkak3s.faults.history.Health;
 import io.github.kafkak3s.faults.history.History;
 import io.github.kafkak3s.faults.history.HistoryFile;
-import io.github.kafkak3s.faults.history.LogRecord;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
+import io.github.kafkak3s.faults.schedule.ActiveFaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,22 +34,22 @@ import tools.jackson.databind.json.JsonMapper;
 record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
   /**
    * Waits until the workload's targets and more partitions take new writes, or exceed their pause
-   * limit.
+   * limit. The topic with two replicas needs all its brokers, so it counts only if it is named.
    */
   void awaitWrites(List<String> morePartitions) {
     long start = System.currentTimeMillis();
-    Set<String> targets = new TreeSet<>(morePartitions);
+    History before = history.read();
+    Set<String> targets = new TreeSet<>(before.targetsWrittenSince(0));
+    targets.removeIf(WorkloadTopic.PAIR::hasPartition);
     targets.add(History.GROUP);
-    targets.addAll(history.read().targetsWrittenSince(0));
-    Stream.of(WorkloadTopic.values()).forEach(topic -> targets.addAll(topic.partitions()));
+    WorkloadTopic.STANDARD.forEach(topic -> targets.addAll(topic.partitions()));
+    targets.addAll(morePartitions);
+    before.abandonedTargets().forEach(targets::remove);
     Wait.until("writes resume", () -> {
       History current = history.read();
       targets.removeAll(current.targetsWrittenSince(start));
       assertTrue(
-          targets.isEmpty()
-              || Checker.check(current).stream()
-                  .anyMatch(violation -> violation.rule() == Rule.WRITES),
-          () -> "No write to " + targets);
+          targets.isEmpty() || Checker.exceedsPauseLimit(current), () -> "No write to " + targets);
       return true;
     });
     assertEquals(Set.of(), targets, "Writes have not resumed");
@@ -56,7 +58,9 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
   /** Returns whether every target has taken a write since a time. */
   boolean hasResumedSince(long time) {
     History current = history.read();
-    return current.targetsWrittenSince(time).equals(current.targetsWrittenSince(0));
+    Set<String> targets = new TreeSet<>(current.targetsWrittenSince(0));
+    current.abandonedTargets().forEach(targets::remove);
+    return current.targetsWrittenSince(time).containsAll(targets);
   }
 
   void assertNoWritesFor(Duration duration) {
@@ -93,13 +97,70 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
         Path replica = brokers
             .computeIfAbsent(id, site::kafkaWithId)
             .replicaDirectory(workload.prefix() + read.partition());
-        List<LogRecord> records = new ReplicaFiles(replica).records();
-        history.append(
-            new ReplicaRead(System.currentTimeMillis(), cutoff, read.partition(), id, records));
+        ReplicaFiles.Contents contents = new ReplicaFiles(replica).contents();
+        history.append(new ReplicaRead(
+            System.currentTimeMillis(),
+            cutoff,
+            read.partition(),
+            id,
+            contents.records(),
+            contents.markers()));
       }
     }
     unread.remove(History.GROUP);
     assertEquals(Set.of(), unread, "Partitions with acknowledged records no longer exist");
+  }
+
+  /**
+   * Waits until the consumer group advances and status reports the recovery. After a violation or
+   * an allowed loss, neither is promised, and status runs only once.
+   */
+  void confirmRecovery() throws IOException {
+    long start = System.currentTimeMillis();
+    runStatus();
+    History current = history.read();
+    if (current.all(LossAllowed.class).isEmpty() && Checker.check(current).isEmpty()) {
+      while (mayRepeat(latestStatus(), start)) {
+        runStatus();
+      }
+      awaitProgressOfGroup(start);
+    }
+    history.append(new Verified(System.currentTimeMillis()));
+  }
+
+  /** A report with neither an error nor a claim gets longer, because busy machines cause those. */
+  private static boolean mayRepeat(StatusReported status, long firstStart) {
+    Duration limit = status.health() == Health.ERROR ? ActiveFaults.COLD_START_LIMIT : Wait.TIMEOUT;
+    return !status.showsRecovery() && status.time() - firstStart < limit.toMillis();
+  }
+
+  private StatusReported latestStatus() {
+    List<StatusReported> reports = history.read().all(StatusReported.class);
+    return reports.get(reports.size() - 1);
+  }
+
+  /**
+   * Waits until the group has committed two offsets in each partition, or has exceeded its limit.
+   */
+  private void awaitProgressOfGroup(long since) {
+    Wait.until("the consumer group advances", () -> {
+      History current = history.read();
+      List<OffsetCommitted> commits = current.all(OffsetCommitted.class).stream()
+          .filter(commit -> commit.time() > since)
+          .toList();
+      return WorkloadTopic.CONSUMED.stream()
+              .flatMap(topic -> topic.partitions().stream())
+              .allMatch(partition -> countOffsets(commits, partition) > 1)
+          || Checker.exceedsPauseLimit(current);
+    });
+  }
+
+  private static long countOffsets(List<OffsetCommitted> commits, String partition) {
+    return commits.stream()
+        .filter(commit -> commit.partition().equals(partition))
+        .map(OffsetCommitted::offset)
+        .distinct()
+        .count();
   }
 
   /** Runs the status goal, records its claims, and returns its log. */
@@ -119,7 +180,7 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
     history.append(new StatusReported(
         System.currentTimeMillis(),
         start,
-        report.path("result").asString().equals("healthy"),
+        Health.ofResult(report.path("result").asString()),
         isWritable));
     Files.writeString(
         workload.directory().resolve("status.log"),

@@ -5,6 +5,7 @@ import io.github.kafkak3s.faults.checker.Checker;
 import io.github.kafkak3s.faults.checker.Timeline;
 import io.github.kafkak3s.faults.checker.Violation;
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
+import io.github.kafkak3s.faults.history.Event.ReplicasDeclared;
 import io.github.kafkak3s.faults.history.History;
 import io.github.kafkak3s.faults.history.HistoryFile;
 import io.github.kafkak3s.faults.schedule.Action;
@@ -36,7 +37,7 @@ final class ScheduleRun {
     this.schedule = schedule;
     this.directory = Path.of("target", "faults", schedule.name()).toAbsolutePath();
     this.history = new HistoryFile(directory);
-    this.workload = new WorkloadPod(site, directory, site.nextTopicPrefix());
+    this.workload = new WorkloadPod(site, directory, site.nextTopicPrefix(), schedule.topics());
     this.injector = new FaultInjector(site, history, workload.prefix());
     this.logs = new ContainerLogs(site.lab(), site.namespace().name());
   }
@@ -70,17 +71,24 @@ final class ScheduleRun {
     site.lab().setServerCount(1);
     site.cluster().awaitRolloutWithoutJobs();
     StepRunner runner = new StepRunner(site, workload, injector, history);
+    List<KafkaProcess> kafkaNodes = site.kafkaOn(Lab.ALL_NODES);
+    long brokers = kafkaNodes.stream().filter(kafka -> kafka.hasRole("broker")).count();
+    history.append(new ReplicasDeclared(System.currentTimeMillis(), (int) Math.min(3, brokers)));
     workload.start();
     runner.run(Step.parse("await-writes"));
     injector.markRecovered();
     long start = history.read().start();
     RestartWatcher restarts = new RestartWatcher(logs, history);
-    try (restarts) {
+    DowntimeWatcher downtimes = new DowntimeWatcher(site, kafkaNodes, history);
+    try (PeriodicTask restartPolling = new PeriodicTask(restarts::poll);
+        PeriodicTask downtimePolling = new PeriodicTask(downtimes::poll)) {
       for (Step step : schedule.steps()) {
         Step resolved = runner.resolve(step);
         System.out.println(schedule.name() + " at " + (System.currentTimeMillis() - start) / 1000
             + " s: " + resolved.text());
         runner.run(resolved);
+        restartPolling.assertRunning();
+        downtimePolling.assertRunning();
         if (step.verb() == Action.VERIFY && !Checker.check(history.read()).isEmpty()) {
           return;
         }
@@ -105,21 +113,14 @@ final class ScheduleRun {
     Files.writeString(directory.resolve("summary.txt"), summary);
     System.out.print(summary);
 
-    Optional<Violation> known = schedule
-        .expected()
-        .flatMap(expected -> violations.stream().filter(expected::matches).findFirst());
-    if (known.isPresent() && failedStep.isEmpty()) {
-      System.out.println("Expected violation: " + known.get().describe(result));
-      return;
-    }
     List<String> problems = new ArrayList<>();
-    violations.stream()
+    schedule.unexpected(violations).stream()
         .findFirst()
-        .ifPresent(first -> problems.add("First violation: " + first.describe(result)));
+        .ifPresent(first -> problems.add("First unexpected violation: " + first.describe(result)));
     failedStep.ifPresent(error -> problems.add("A step failed: " + error));
-    if (schedule.expected().isPresent() && known.isEmpty()) {
-      problems.add("The expected violation did not occur");
-    }
+    schedule
+        .missing(violations)
+        .forEach(expected -> problems.add("An expected violation did not occur: " + expected));
     if (!problems.isEmpty()) {
       String reasons = String.join("\n", problems);
       System.out.println(reasons);

@@ -10,11 +10,14 @@ import io.github.kafkak3s.faults.schedule.Fault;
 import io.github.kafkak3s.faults.schedule.Step;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
 final class StepRunner {
   private static final Pattern DELETED_POD = Pattern.compile("delete pod ([a-z]\\S*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$([a-z][a-z_]*)");
+
+  /** The time that status gets to print a required diagnosis. */
+  private static final Duration DIAGNOSIS_TIME = Duration.ofMinutes(3);
 
   private final FaultSite site;
   private final WorkloadPod workload;
@@ -79,9 +85,10 @@ final class StepRunner {
       case SNAPSHOT -> step.nodes().forEach(node -> site.lab().node(node, "save-volumes old"));
       case LET -> bind(step.firstArgument(), step.otherArguments());
       case NO_PROMISE -> injector.waivePromise();
+      case ALLOW_LOSS -> injector.allowLoss(Step.parseDuration(step.arguments()));
       case NO_WRITES -> observer.assertNoWritesFor(Step.parseDuration(step.arguments()));
-      case STATUS -> query(step, observer::runStatus);
-      case FIRST_PROBLEM -> query(step, observer::firstProblem);
+      case STATUS -> diagnose(step, observer::runStatus);
+      case FIRST_PROBLEM -> diagnose(step, observer::firstProblem);
       case LOG ->
         query(
             step,
@@ -129,9 +136,11 @@ final class StepRunner {
     observer.awaitWrites(List.of());
     commits.awaitApplied();
     site.cluster().awaitRolloutOfKafka();
-    observer.awaitWrites(commits.declaredPartitions());
+    List<String> partitions = new ArrayList<>(commits.declaredPartitions());
+    workload.topics().forEach(topic -> partitions.addAll(topic.partitions()));
+    observer.awaitWrites(partitions);
     observer.readAllRecords();
-    observer.runStatus();
+    observer.confirmRecovery();
     site.cluster().awaitRolloutWithoutJobs();
     injector.markRecovered();
   }
@@ -162,6 +171,23 @@ final class StepRunner {
     } else {
       checkOutput(step, command);
     }
+  }
+
+  /** Repeats a diagnosis until it has the required output. Forbidden output fails at once. */
+  private static void diagnose(Step step, Callable<String> command) {
+    if (step.required().isEmpty()) {
+      checkOutput(step, command);
+      return;
+    }
+    AtomicReference<String> output = new AtomicReference<>();
+    Wait.until(step.text(), DIAGNOSIS_TIME, () -> {
+      output.set(assertDoesNotThrow(command::call));
+      if (!step.forbids(output.get())) {
+        checkOutput(step, output::get);
+      }
+      return true;
+    });
+    checkOutput(step, output::get);
   }
 
   private static String checkOutput(Step step, Callable<String> command) {

@@ -42,9 +42,14 @@ final class Wait {
    * condition is polled again.
    */
   static void until(String state, BooleanSupplier condition) {
+    until(state, TIMEOUT, condition);
+  }
+
+  /** Like {@link #until(String, BooleanSupplier)}, for a condition that is due within a time. */
+  static void until(String state, Duration timeout, BooleanSupplier condition) {
     try {
       Polling.await(state)
-          .atMost(TIMEOUT)
+          .atMost(timeout)
           .pollInterval(INTERVAL)
           .untilAsserted(() -> assertTrue(condition.getAsBoolean()));
     } catch (ConditionTimeoutException e) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.e2e;
 
+import io.github.kafkak3s.faults.history.WorkloadTopic;
 import io.github.kafkak3s.faults.workload.Workload;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
@@ -7,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Runs the workload on the clients' node. The pod shares the run's directory with the test. */
-record WorkloadPod(FaultSite site, Path directory, String prefix) {
+record WorkloadPod(FaultSite site, Path directory, String prefix, List<WorkloadTopic> topics) {
   private static final String MANIFEST = """
       apiVersion: v1
       kind: Pod
@@ -23,7 +25,7 @@ record WorkloadPod(FaultSite site, Path directory, String prefix) {
         containers:
           - name: workload
             image: docker.io/apache/kafka:%s
-            command: [/opt/kafka/bin/kafka-run-class.sh, %s, /results, %s]
+            command: [/opt/kafka/bin/kafka-run-class.sh, %s, /results, %s, %s]
             env:
               - {name: CLASSPATH, value: /classes}
               - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
@@ -48,6 +50,7 @@ record WorkloadPod(FaultSite site, Path directory, String prefix) {
                 TestCluster.KAFKA_VERSION,
                 Workload.class.getName(),
                 prefix,
+                topics.stream().map(WorkloadTopic::name).collect(Collectors.joining(", ")),
                 Path.of("target/test-classes").toAbsolutePath(),
                 directory));
     site.clientNamespace().kubectl("create", "-f", "workload.yaml");

@@ -2,6 +2,7 @@ package io.github.kafkak3s.faults.checker;
 
 import io.github.kafkak3s.faults.history.LogRecord;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -10,11 +11,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Compares the records found in a partition with the acknowledged records. */
-record LogComparison(String partition, List<LogRecord> acknowledged, List<LogRecord> found) {
-  /** Describes the most serious difference. A record that was never acknowledged may be present. */
+/**
+ * Compares the records found in a partition with the sent and the acknowledged records.
+ *
+ * @param sent the records that may be present, without their offsets
+ * @param acknowledged the records that must be present
+ */
+record LogComparison(
+    String partition, Set<LogRecord> sent, List<LogRecord> acknowledged, List<LogRecord> found) {
+  /** Describes the most serious difference. */
   Optional<String> difference() {
-    return findLoss().or(this::findDisorder).or(this::findAlteration);
+    return findLoss().or(this::findDisorder).or(this::findAlteration).or(this::findUnsent);
   }
 
   private Optional<String> findLoss() {
@@ -34,7 +41,7 @@ record LogComparison(String partition, List<LogRecord> acknowledged, List<LogRec
   }
 
   private boolean isSuperseded(LogRecord record) {
-    return WorkloadTopic.COMPACTED.partitions().contains(partition)
+    return WorkloadTopic.COMPACTED.hasPartition(partition)
         && found.stream()
             .anyMatch(
                 other -> other.key().equals(record.key()) && other.number() > record.number());
@@ -42,7 +49,11 @@ record LogComparison(String partition, List<LogRecord> acknowledged, List<LogRec
 
   private Optional<String> findDisorder() {
     NavigableSet<Long> seen = new TreeSet<>();
+    Set<Long> offsets = new HashSet<>();
     for (LogRecord record : found) {
+      if (!offsets.add(record.offset())) {
+        return Optional.of("offset " + record.offset() + " has two records");
+      }
       if (!seen.add(record.number())) {
         return Optional.of("the record at offset " + record.offset() + " is a duplicate");
       }
@@ -63,5 +74,12 @@ record LogComparison(String partition, List<LogRecord> acknowledged, List<LogRec
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> findUnsent() {
+    return found.stream()
+        .filter(record -> !sent.contains(record.withoutOffset()))
+        .findFirst()
+        .map(record -> "no producer has sent the record " + record);
   }
 }

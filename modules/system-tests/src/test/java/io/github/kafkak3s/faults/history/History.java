@@ -1,7 +1,9 @@
 package io.github.kafkak3s.faults.history;
 
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
+import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
+import io.github.kafkak3s.faults.history.Event.Sent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,12 +43,46 @@ public record History(List<Event> events, long end) {
     return events.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** Returns the records of a partition that were acknowledged up to a time. */
-  public List<LogRecord> acknowledged(String partition, long cutoff) {
+  /** Returns the history up to a time. */
+  public History until(long time) {
+    return new History(
+        events.stream().filter(event -> event.time() <= time).toList(), Math.min(end, time));
+  }
+
+  /** Returns the time from which writes may have been lost, or {@code Long.MAX_VALUE}. */
+  public long losslessUntil() {
+    return all(LossAllowed.class).stream()
+        .mapToLong(LossAllowed::since)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns the records of a partition that were acknowledged up to a time, and must survive. */
+  public List<LogRecord> durable(String partition, long cutoff) {
+    List<LossAllowed> losses = all(LossAllowed.class);
+    // A transaction that has lost its marker hides all later transactions.
+    long until = WorkloadTopic.TRANSACTIONS.hasPartition(partition)
+        ? Math.min(cutoff, losslessUntil())
+        : cutoff;
     return all(Acknowledged.class).stream()
-        .filter(each -> each.partition().equals(partition) && each.time() <= cutoff)
+        .filter(each -> each.partition().equals(partition) && each.time() <= until)
+        .filter(each -> losses.stream()
+            .noneMatch(loss -> each.time() >= loss.since() && each.sentAt() <= loss.time()))
         .map(Acknowledged::record)
         .toList();
+  }
+
+  /** Returns all records that were sent to a partition, without their offsets. */
+  public Set<LogRecord> sent(String partition) {
+    return all(Sent.class).stream()
+        .filter(each -> each.partition().equals(partition))
+        .map(Sent::record)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the targets that may need an administrator before they take writes again. */
+  public List<String> abandonedTargets() {
+    return all(LossAllowed.class).isEmpty() ? List.of() : WorkloadTopic.TRANSACTIONS.partitions();
   }
 
   public List<Write> writes() {

@@ -14,11 +14,18 @@ import java.util.zip.CRC32;
  * @param checksum the CRC of the value
  */
 public record LogRecord(long offset, String key, long number, long checksum) {
+  public static final long NO_OFFSET = -1;
+
   private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18}) ");
 
   /** Returns a value that does not fit into one small packet. */
   public static String valueOf(long number) {
     return number + " " + "x".repeat(1500);
+  }
+
+  /** Returns the record as it was before Kafka gave it an offset. */
+  public LogRecord withoutOffset() {
+    return new LogRecord(NO_OFFSET, key, number, checksum);
   }
 
   public static LogRecord of(long offset, String key, String value) {

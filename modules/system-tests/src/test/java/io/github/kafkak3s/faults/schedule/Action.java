@@ -18,6 +18,7 @@ public enum Action implements Verb {
   SNAPSHOT(NODES),
   LET("[a-z]+ (controller|follower|last-leader|leader [a-z]+-[0-9])"),
   NO_PROMISE(""),
+  ALLOW_LOSS(DURATION),
   NO_WRITES(DURATION),
 
   STATUS(""),

@@ -7,34 +7,36 @@ import java.util.SplittableRandom;
 /**
  * Generates a schedule within the guarantees of the production checklist: one node fails at a time,
  * or all nodes lose power. Commits arrive before and during the faults, and rollouts overlap with
- * later faults.
+ * later faults. For a {@link Variant}, it expects only what the manual promises for such a cluster.
  */
 final class RandomSchedule {
-  private static final int INCIDENTS = 6;
   private static final int INCIDENTS_PER_VERIFICATION = 3;
   private static final List<Fault> NODE_FAULTS =
       List.of(Fault.KILL, Fault.PAUSE, Fault.STOP, Fault.POWER_CUT, Fault.HANG, Fault.ISOLATE);
 
+  private final Seed seed;
   private final SplittableRandom random;
   private final boolean hasOneServer;
   private final List<String> lines = new ArrayList<>();
   private final List<String> commits = new ArrayList<>(List.of("rolling-update", "new-topic"));
   private boolean mayBeRolling;
 
-  private RandomSchedule(long seed) {
-    random = new SplittableRandom(seed);
+  private RandomSchedule(Seed seed) {
+    this.seed = seed;
+    random = new SplittableRandom(seed.number());
     hasOneServer = random.nextInt(3) > 0;
   }
 
-  static String generate(long seed) {
+  static String generate(Seed seed) {
     RandomSchedule schedule = new RandomSchedule(seed);
     schedule.addSteps();
-    return "# seed-" + seed + "\n" + String.join("\n", schedule.lines) + "\n";
+    return String.join("\n", schedule.lines) + "\n";
   }
 
   private void addSteps() {
+    seed.variants().forEach(variant -> lines.add("variant " + variant.keyword()));
     lines.add(hasOneServer ? "servers 1" : "servers 3");
-    for (int incident = 1; incident <= INCIDENTS; incident++) {
+    for (int incident = 1; incident <= seed.incidents(); incident++) {
       lines.add("");
       maybeCommit();
       sleepUpTo(10);
@@ -45,12 +47,15 @@ final class RandomSchedule {
         case 4 -> damageDisk();
         default -> failOneNode();
       }
-      if (incident % INCIDENTS_PER_VERIFICATION == 0) {
+      if (incident % INCIDENTS_PER_VERIFICATION == 0 || incident == seed.incidents()) {
         lines.add("verify");
         mayBeRolling = false;
       } else {
         lines.add("await-in-sync all");
       }
+    }
+    if (has(Variant.NO_SYNC)) {
+      loseUnsyncedWrites();
     }
   }
 
@@ -58,6 +63,11 @@ final class RandomSchedule {
     Fault fault = pick(NODE_FAULTS);
     // Without the server, a pod that the rollout has just deleted is a second failed node.
     int node = pickNode(mayBeRolling);
+    // Only the agent moves the partitions off a hung disk.
+    boolean resumesWrites = fault != Fault.HANG || !has(Variant.MANUAL_RECOVERY);
+    if (!resumesWrites) {
+      lines.add("no-promise");
+    }
     lines.add(fault.keyword() + " " + node);
     if (fault == Fault.POWER_CUT && random.nextBoolean()) {
       lines.add("empty-disk " + node);
@@ -65,7 +75,7 @@ final class RandomSchedule {
     maybeCommit();
     // Some faults end before Kafka has noticed them.
     if (random.nextInt(4) > 0) {
-      lines.add("await-writes");
+      lines.add(resumesWrites ? "await-writes" : "sleep 45s");
       lines.add("status");
     }
     sleepUpTo(15);
@@ -75,24 +85,59 @@ final class RandomSchedule {
   }
 
   private void cutAllPower() {
-    lines.add("power-cut all");
+    stopAllNodes();
     maybeCommit();
     int outcome = random.nextInt(3);
     if (outcome == 0) {
       lines.add("empty-disk " + pickNode(false));
     } else if (outcome == 1) {
       // No pod starts until the server is back.
-      lines.addAll(List.of("repair !" + pickNode(true), "await-writes", "status"));
+      keepOff(pickNode(true));
     }
-    lines.add("repair all");
+    bootAllNodes();
+  }
+
+  /** Without syncing, the nodes keep their writes, so that every loss is an erasure. */
+  private void stopAllNodes() {
+    lines.add(has(Variant.NO_SYNC) ? "stop all" : "power-cut all");
+  }
+
+  /** An election without a node needs syncing and automatic recovery. Waiting must lose nothing. */
+  private void keepOff(int node) {
+    if (has(Variant.NO_SYNC) || has(Variant.MANUAL_RECOVERY)) {
+      lines.addAll(List.of("no-promise", "repair !" + node, "sleep 2m", "status"));
+    } else {
+      lines.addAll(List.of("repair !" + node, "await-writes", "status"));
+    }
+  }
+
+  private void bootAllNodes() {
+    if (has(Variant.MANUAL_RECOVERY)) {
+      lines.addAll(List.of("no-promise", "repair all", "follow-advice touch /tmp/elect-leaders"));
+    } else {
+      lines.add("repair all");
+    }
+  }
+
+  /** This incident comes last, because transactions and consumers may not recover by themselves. */
+  private void loseUnsyncedWrites() {
+    // The manual says "about its last 30 seconds".
+    lines.addAll(List.of("", "power-cut all", "allow-loss 60s"));
+    bootAllNodes();
+    lines.add("verify");
   }
 
   private void stepClock() {
     int node = pickNode(false);
     // The repair is a step back.
-    lines.add("clock " + node + " " + pick(List.of("+30d", "+1m", "+10m")));
+    String step = pick(List.of("+30d", "+1m", "+10m"));
+    lines.add("clock " + node + " " + step);
     sleepUpTo(30);
     lines.addAll(List.of("await-writes", "status", "repair " + node));
+    if (has(Variant.MANUAL_RECOVERY) && !step.equals("+1m")) {
+      // An administrator must restart Kafka after a step back of over 90 seconds.
+      lines.add("kill " + node);
+    }
   }
 
   private void breakPodNetwork() {
@@ -116,11 +161,17 @@ final class RandomSchedule {
       case 0 ->
         lines.addAll(
             List.of(damage, "in-pod " + node + " sh /tmp/replicas repair $run." + partition));
-      case 1 -> lines.addAll(List.of(damage, "power-cut all", "repair all"));
+      case 1 -> {
+        lines.add(damage);
+        stopAllNodes();
+        bootAllNodes();
+      }
       default -> {
         lines.add("snapshot " + node);
         sleepUpTo(15);
-        lines.addAll(List.of("power-cut all", "old-disk " + node, "repair all"));
+        stopAllNodes();
+        lines.add("old-disk " + node);
+        bootAllNodes();
       }
     }
   }
@@ -135,6 +186,10 @@ final class RandomSchedule {
     if (!commits.contains("revert")) {
       commits.add("revert");
     }
+  }
+
+  private boolean has(Variant variant) {
+    return seed.variants().contains(variant);
   }
 
   private int pickNode(boolean needsControlPlane) {

@@ -3,13 +3,16 @@ package io.github.kafkak3s.faults.schedule;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.faults.checker.Rule;
 import io.github.kafkak3s.faults.checker.Violation;
+import io.github.kafkak3s.faults.history.WorkloadTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,21 +20,54 @@ import java.util.regex.Pattern;
  * A sequence of faults, repairs and commits.
  *
  * @param cluster the name of the cluster to deploy
- * @param expected the violation that a known bug causes
+ * @param variants the differences of that cluster from the checklist
+ * @param expected the violations that a known bug causes
  */
 public record Schedule(
-    String name, String text, String cluster, Optional<Expected> expected, List<Step> steps) {
+    String name,
+    String text,
+    String cluster,
+    Set<Variant> variants,
+    List<Expected> expected,
+    List<Step> steps) {
   public static final Path DIRECTORY = Path.of("src/test/resources/faults/schedules");
 
-  private static final Pattern EXPECT = Pattern.compile("expect ([a-z]+) ~ (.+)");
-  private static final Pattern SEED = Pattern.compile("seed-([0-9]{1,18})");
+  /** The name of the default cluster, which is the one in docs/production.md. */
+  public static final String CHECKLIST = "checklist";
 
-  /** The rule of an expected violation, and a regular expression for its message. */
-  public record Expected(Rule rule, String message) {
-    public boolean matches(Violation violation) {
+  private static final Pattern EXPECT = Pattern.compile("(expect|allow) ([a-z]+) ~ (.+)");
+
+  /**
+   * The rule of an expected violation, and a regular expression for its message.
+   *
+   * @param isRequired whether the run fails without such a violation
+   */
+  public record Expected(Rule rule, String message, boolean isRequired) {
+    boolean matches(Violation violation) {
       return violation.rule() == rule
           && Pattern.compile(message).matcher(violation.message()).find();
     }
+  }
+
+  /** Returns the violations that no header of the schedule describes. */
+  public List<Violation> unexpected(List<Violation> violations) {
+    return violations.stream()
+        .filter(violation -> expected.stream().noneMatch(each -> each.matches(violation)))
+        .toList();
+  }
+
+  /** Returns the required violations that have not occurred. */
+  public List<Expected> missing(List<Violation> violations) {
+    return expected.stream()
+        .filter(each -> each.isRequired() && violations.stream().noneMatch(each::matches))
+        .toList();
+  }
+
+  /** Returns the topics that the workload must create. */
+  public List<WorkloadTopic> topics() {
+    return variants.contains(Variant.TWO_REPLICAS)
+        ? List.of(WorkloadTopic.values())
+        : WorkloadTopic.STANDARD;
   }
 
   /** Returns the names of all named schedules, in alphabetical order. */
@@ -43,9 +79,9 @@ public record Schedule(
 
   /** Loads a schedule by its name, by a seed such as {@code seed-7}, or by the path of a file. */
   public static Schedule load(String name) throws IOException {
-    Matcher seed = SEED.matcher(name);
-    if (seed.matches()) {
-      return parse(name, RandomSchedule.generate(Long.parseLong(seed.group(1))));
+    Optional<Seed> seed = Seed.parse(name);
+    if (seed.isPresent()) {
+      return parse(name, "# " + name + "\n" + RandomSchedule.generate(seed.get()));
     }
     if (names().contains(name)) {
       return parse(name, Files.readString(DIRECTORY.resolve(name + ".txt")));
@@ -59,16 +95,19 @@ public record Schedule(
   }
 
   public static Schedule parse(String name, String text) {
-    String cluster = "checklist";
-    Optional<Expected> expected = Optional.empty();
+    String cluster = CHECKLIST;
+    Set<Variant> variants = EnumSet.noneOf(Variant.class);
+    List<Expected> expected = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     for (String line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
       Matcher expect = EXPECT.matcher(line);
       if (line.startsWith("cluster ")) {
         cluster = line.substring("cluster ".length()).strip();
+      } else if (line.startsWith("variant ")) {
+        variants.add(Variant.parse(line.substring("variant ".length()).strip()));
       } else if (expect.matches()) {
-        expected = Optional.of(
-            new Expected(Rule.valueOf(expect.group(1).toUpperCase(Locale.ROOT)), expect.group(2)));
+        Rule rule = Rule.valueOf(expect.group(2).toUpperCase(Locale.ROOT));
+        expected.add(new Expected(rule, expect.group(3), expect.group(1).equals("expect")));
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         steps.add(Step.parse(line));
       }
@@ -76,6 +115,10 @@ public record Schedule(
     if (steps.isEmpty() || steps.get(steps.size() - 1).verb() != Action.VERIFY) {
       throw new IllegalArgumentException("The last step of " + name + " must be verify");
     }
-    return new Schedule(name, text, cluster, expected, List.copyOf(steps));
+    if (!variants.isEmpty() && !cluster.equals(CHECKLIST)) {
+      throw new IllegalArgumentException(
+          name + " has both a cluster and a variant of the checklist");
+    }
+    return new Schedule(name, text, cluster, variants, List.copyOf(expected), List.copyOf(steps));
   }
 }

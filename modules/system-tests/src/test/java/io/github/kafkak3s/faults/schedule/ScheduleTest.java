@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.faults.checker.Rule;
+import io.github.kafkak3s.faults.checker.Violation;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
+import io.github.kafkak3s.faults.history.WorkloadTopic;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,7 +33,7 @@ class ScheduleTest {
     for (String name : Schedule.names()) {
       String cluster = Schedule.load(name).cluster();
       assertTrue(
-          cluster.equals("checklist")
+          cluster.equals(Schedule.CHECKLIST)
               || Files.exists(
                   Schedule.DIRECTORY.resolveSibling("clusters").resolve(cluster + ".yaml"))
               || Files.exists(CaseFiles.groupDirectory("released").resolveSibling(cluster)),
@@ -42,6 +46,9 @@ class ScheduleTest {
     String page = Files.readString(CaseFiles.repositoryRoot().resolve("tools/lab/fault-test.md"));
     Stream.<Verb>concat(Stream.of(Action.values()), Stream.of(Fault.values()))
         .forEach(verb -> assertContains("`" + verb.keyword(), page));
+    Stream.of(Variant.values())
+        .forEach(variant -> assertContains("`" + variant.keyword() + "`", page));
+    Stream.of(Rule.values()).forEach(rule -> assertContains("| `" + rule.keyword() + "` |", page));
     assertEquals(
         Fault.HANG,
         Schedule.parse(
@@ -58,6 +65,8 @@ class ScheduleTest {
         directory.resolve("saved.txt"),
         "\uFEFF" + Schedule.load("seed-7").text().replace("\n", " \r\n"));
     assertEquals(Schedule.load("seed-7").steps(), Schedule.load(file.toString()).steps());
+    assertEquals(
+        Schedule.load("seed-7").variants(), Schedule.load(file.toString()).variants());
     assertNotEquals(Schedule.load("seed-7").steps(), Schedule.load("seed-8").steps());
   }
 
@@ -92,6 +101,72 @@ class ScheduleTest {
     assertTrue(step.accepts("it is up"));
     assertFalse(step.accepts("it is down"));
     assertFalse(step.accepts("it is up\nerror"));
+    assertFalse(step.forbids("it is down"));
+  }
+
+  @Test
+  void expectedViolationExcusesNoOther() {
+    Schedule schedule =
+        Schedule.parse("known", "expect records ~ In plain\nallow offsets ~ went back\nverify");
+    Violation expected = new Violation(Rule.RECORDS, 0, "In plain-0, records are lost");
+    Violation allowed = new Violation(Rule.OFFSETS, 0, "The offset went back");
+    Violation otherTopic = new Violation(Rule.RECORDS, 0, "In timed-0, records are lost");
+    Violation otherRule = new Violation(Rule.REPLICAS, 0, "In plain-0, records are lost");
+    assertEquals(
+        List.of(otherTopic, otherRule),
+        schedule.unexpected(List.of(expected, allowed, otherTopic, otherRule)));
+    assertEquals(List.of(), schedule.missing(List.of(expected)));
+    assertEquals(schedule.expected().subList(0, 1), schedule.missing(List.of(allowed, otherRule)));
+  }
+
+  @Test
+  void seedsChooseEachVariantAndPlainChecklist() throws IOException {
+    Set<Set<Variant>> chosen = new HashSet<>();
+    for (int seed = 0; seed < 100; seed++) {
+      chosen.add(Schedule.load("seed-" + seed).variants());
+    }
+    assertTrue(chosen.contains(Set.<Variant>of()));
+    Stream.of(Variant.values())
+        .forEach(variant -> assertTrue(chosen.contains(Set.of(variant)), variant::keyword));
+  }
+
+  @Test
+  void nameOverridesVariantsAndLengthOfSeed() throws IOException {
+    Schedule schedule = Schedule.load("seed-7+two-replicas+dedicated+1-incident");
+    assertEquals(Set.of(Variant.TWO_REPLICAS, Variant.DEDICATED), schedule.variants());
+    assertTrue(schedule.topics().contains(WorkloadTopic.PAIR));
+    assertEquals(1, schedule.text().lines().filter(String::isEmpty).count(), schedule.text());
+    for (int seed = 0; seed < 10; seed++) {
+      assertEquals(Set.of(), Schedule.load("seed-" + seed + "+checklist").variants());
+    }
+    assertContains(
+        "two-disks",
+        assertThrows(IllegalArgumentException.class, () -> Schedule.load("seed-7+jbod"))
+            .getMessage());
+  }
+
+  @Test
+  void rejectsVariantOfOtherCluster() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Schedule.parse("bad", "cluster single\nvariant no-sync\nverify"));
+  }
+
+  @Test
+  void variantsExpectOnlyWhatManualPromises() throws IOException {
+    for (int seed = 0; seed < 100; seed++) {
+      String unsynced = Schedule.load("seed-" + seed + "+no-sync").text();
+      assertTrue(
+          unsynced.endsWith("power-cut all\nallow-loss 60s\nrepair all\nverify\n"), unsynced);
+      assertEquals(1, unsynced.lines().filter("power-cut all"::equals).count(), unsynced);
+      assertFalse(unsynced.matches("(?s).*repair !.\nawait-writes.*"), unsynced);
+
+      String manual = Schedule.load("seed-" + seed + "+manual-recovery").text();
+      assertFalse(
+          manual.matches("(?s).*(repair !.|hang .(\ncommit \\S+)?)\nawait-writes.*"), manual);
+      assertFalse(manual.matches("(?s).*repair all\n(?!follow-advice).*"), manual);
+      assertFalse(manual.contains("allow-loss"), manual);
+    }
   }
 
   @Test
@@ -114,7 +189,7 @@ class ScheduleTest {
           assertNotEquals(PauseLimit.NONE, active.pauseLimitMillis(), schedule.text());
         } else if (step.verb() == Action.AWAIT_IN_SYNC || step.verb() == Action.VERIFY) {
           assertEquals(List.of(), active.all(), schedule.text());
-          incident.removeIf(each -> each.text().equals("power-cut all"));
+          incident.removeIf(each -> each.text().matches("(power-cut|stop) all"));
           assertTrue(
               incident.stream()
                       .flatMap(each -> each.nodes().stream())

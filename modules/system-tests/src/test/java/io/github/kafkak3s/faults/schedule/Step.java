@@ -3,7 +3,6 @@ package io.github.kafkak3s.faults.schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -68,7 +67,14 @@ public record Step(
   }
 
   public boolean accepts(String output) {
-    Predicate<String> occurs = regex -> Pattern.compile(regex).matcher(output).find();
-    return required.stream().allMatch(occurs) && forbidden.stream().noneMatch(occurs);
+    return required.stream().allMatch(regex -> occurs(regex, output)) && !forbids(output);
+  }
+
+  public boolean forbids(String output) {
+    return forbidden.stream().anyMatch(regex -> occurs(regex, output));
+  }
+
+  private static boolean occurs(String regex, String output) {
+    return Pattern.compile(regex).matcher(output).find();
   }
 }

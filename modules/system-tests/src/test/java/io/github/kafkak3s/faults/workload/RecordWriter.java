@@ -2,6 +2,7 @@ package io.github.kafkak3s.faults.workload;
 
 import io.github.kafkak3s.e2e.ClientProgram;
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
+import io.github.kafkak3s.faults.history.Event.Sent;
 import io.github.kafkak3s.faults.history.HistoryFile;
 import io.github.kafkak3s.faults.history.LogRecord;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
@@ -49,6 +50,8 @@ final class RecordWriter {
     String key = Long.toString(number / RECORDS_PER_KEY);
     String value = LogRecord.valueOf(number);
     long sentAt = System.currentTimeMillis();
+    history.append(new Sent(
+        sentAt, clients.nameInHistory(partition), LogRecord.of(LogRecord.NO_OFFSET, key, value)));
     producer.send(
         new ProducerRecord<>(partition.topic(), partition.partition(), key, value),
         (metadata, error) -> {

@@ -13,10 +13,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 /** Creates the topics of a run, and discovers the topics that its commits add. */
 final class TopicWatcher {
   private final KafkaClients clients;
+  private final List<WorkloadTopic> topicsToCreate;
   private final Set<String> topics = ConcurrentHashMap.newKeySet();
 
-  TopicWatcher(KafkaClients clients) {
+  TopicWatcher(KafkaClients clients, List<WorkloadTopic> topicsToCreate) {
     this.clients = clients;
+    this.topicsToCreate = topicsToCreate;
   }
 
   /** Returns every topic of the run that has ever existed. */
@@ -30,11 +32,13 @@ final class TopicWatcher {
         admin.listTopics().names().get().stream()
             .filter(name -> name.startsWith(clients.prefix()))
             .forEach(topics::add);
-        for (WorkloadTopic topic : WorkloadTopic.values()) {
+        for (WorkloadTopic topic : topicsToCreate) {
           String name = clients.nameOf(topic);
           if (!topics.contains(name)) {
-            NewTopic request =
-                new NewTopic(name, Optional.of(WorkloadTopic.PARTITIONS), Optional.empty());
+            NewTopic request = new NewTopic(
+                name,
+                Optional.of(WorkloadTopic.PARTITIONS),
+                topic.replicas().map(Integer::shortValue));
             admin.createTopics(List.of(request.configs(topic.config()))).all().get();
             topics.add(name);
           }

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.faults.workload;
 
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
+import io.github.kafkak3s.faults.history.Event.Sent;
 import io.github.kafkak3s.faults.history.HistoryFile;
 import io.github.kafkak3s.faults.history.LogRecord;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
@@ -49,11 +50,11 @@ public final class TransactionWriter {
     Map<String, LogRecord> records = new TreeMap<>();
     producer.beginTransaction();
     for (int index = 0; index < WorkloadTopic.PARTITIONS; index++) {
+      String partition = clients.nameInHistory(new TopicPartition(topic, index));
+      history.append(new Sent(sentAt, partition, LogRecord.of(LogRecord.NO_OFFSET, key, value)));
       long offset =
           producer.send(new ProducerRecord<>(topic, index, key, value)).get().offset();
-      records.put(
-          clients.nameInHistory(new TopicPartition(topic, index)),
-          LogRecord.of(offset, key, value));
+      records.put(partition, LogRecord.of(offset, key, value));
     }
     if (key.equals(ABORTED_KEY)) {
       producer.abortTransaction();

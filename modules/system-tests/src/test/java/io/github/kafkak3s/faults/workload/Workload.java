@@ -1,9 +1,11 @@
 package io.github.kafkak3s.faults.workload;
 
 import io.github.kafkak3s.faults.history.HistoryFile;
+import io.github.kafkak3s.faults.history.WorkloadTopic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /** Runs the clients of one schedule until the process is killed. */
@@ -22,12 +24,16 @@ public final class Workload {
 
   private Workload() {}
 
-  /** Takes the run's directory, which contains client.properties, and the prefix of its topics. */
+  /**
+   * Takes the run's directory, which contains client.properties, the prefix of its topics, and then
+   * each {@link WorkloadTopic} to create.
+   */
   public static void main(String[] arguments) throws IOException {
     Path directory = Path.of(arguments[0]);
     KafkaClients clients = new KafkaClients(directory.resolve("client.properties"), arguments[1]);
     HistoryFile history = new HistoryFile(directory);
-    TopicWatcher topics = new TopicWatcher(clients);
+    TopicWatcher topics = new TopicWatcher(
+        clients, Stream.of(arguments).skip(2).map(WorkloadTopic::valueOf).toList());
     start("topics", topics::run);
     start("producer", new RecordWriter(clients, topics, history)::run);
     start("transactions", new TransactionWriter(clients, history)::run);
