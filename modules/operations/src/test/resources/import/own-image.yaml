@@ -27,7 +27,11 @@ spec:
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
   # node, which can block its drain, set spread: preferred.
   nodePools:
-    kafka: {replicas: 3, storage: {size: 5Gi, class: longhorn}}
+    kafka:
+      replicas: 3
+      # The class longhorn is not part of K3s. Unless it is installed, new PVCs stay Pending. K3s
+      # comes with the class local-path.
+      storage: {size: 5Gi, class: longhorn}
   restarter: true
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}

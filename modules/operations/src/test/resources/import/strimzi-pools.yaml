@@ -34,6 +34,8 @@ spec:
       replicas: 3
       firstNodeId: 10
       runAsUser: 1001
+      # The class longhorn is not part of K3s. Unless it is installed, new PVCs stay Pending. K3s
+      # comes with the class local-path.
       storage: {size: 50Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
       resources: {requests: {cpu: 1, memory: 4Gi}, limits: {memory: 4Gi}}
       heap: 1g
@@ -67,14 +69,15 @@ spec:
       replicationFactor: 3
       config:
         cleanup.policy: compact
-        # Left out: min.insync.replicas: 3 (KK3501: topic "orders.placed" has 3 replicas and
-        # min.insync.replicas=3, so no replica may be down)
+        # min.insync.replicas was lowered from 3 to 2, so that writes continue while one of the 3
+        # brokers restarts (KK3501).
+        min.insync.replicas: 2
 # This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
 # KafkaUser shop, KafkaTopic orders-placed.
 # Fields that were not imported from Kafka orders: kafkaExporter.
 
 #> Records at risk:
-#>   - Topics whose min.insync.replicas was 3 and is now unset (KK3501): orders.placed.
+#>   - Topics whose min.insync.replicas was 3 and is now 2: orders.placed.
 #> Clients must change:
 #>   - The listener external was external (port 9094, SASL_SSL, SCRAM-SHA-512) and is now internal (port 9094, SASL_SSL, SCRAM-SHA-512).
 #>   - The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to orders-bootstrap:9093 or orders-bootstrap:9094.

@@ -23,7 +23,8 @@ spec:
     mixed:
       replicas: 3
       runAsUser: 1001
-      # The volumes had different sizes: 1Ti, 500Gi.
+      # The volumes had different sizes: 1Ti, 500Gi. The class longhorn is not part of K3s. Unless
+      # it is installed, new PVCs stay Pending. K3s comes with the class local-path.
       storage: {size: 500Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
   restarter: true
   config:

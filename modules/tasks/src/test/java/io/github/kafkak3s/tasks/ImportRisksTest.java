@@ -98,13 +98,16 @@ class ImportRisksTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      true  | by-hand | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
-      true  | disks   | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: kubernetes.io/no-provisioner
-      false | disks   | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: driver.longhorn.io
-      false | fast    | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
-      false | local-path | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: local-path}
+      no provisioner | by-hand | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
+      no provisioner | disks | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: kubernetes.io/no-provisioner
+      ebs.csi.aws.com of the class disks is not part of K3s | disks | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks}, provisioner: ebs.csi.aws.com
+      fast is not part of K3s | fast | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: by-hand}
+      gp3 is not part of K3s | gp3 | apiVersion: v1, kind: Namespace, metadata: {name: a}
+      managed-csi is not part of K3s | managed-csi | apiVersion: v1, kind: Namespace, metadata: {name: a}
+      '' | kept | apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: kept}, provisioner: rancher.io/local-path
+      '' | local-path | apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {storageClassName: local-path}
       """)
-  void statesThatClassCannotCreateVolumes(boolean isStated, String storageClass, String object)
+  void statesThatClassCannotCreateVolumes(String reason, String storageClass, String object)
       throws IOException {
     String workload = STATEFUL_SET
         .formatted(3, DATA, KRAFT)
@@ -123,7 +126,8 @@ class ImportRisksTest {
               "apiVersion: v1\nkind: List\nitems: [{" + object + "}]\n---\n" + cluster)
           .kafkaYaml();
       assertTrue(written.contains("size: 40Gi"), written);
-      assertEquals(isStated, written.contains("Pending"), written);
+      assertEquals(!reason.isEmpty(), written.contains("Pending"), written);
+      assertTrue(written.replaceAll("\n *# ", " ").contains(reason), written);
     }
   }
 }

@@ -48,7 +48,8 @@ public record Replication(List<Setting> settings) {
     }
   }
 
-  static Replication of(KafkaRelease release, int brokers, Map<String, String> config) {
+  /** Returns the settings of a pool with the given {@code config}. */
+  public static Replication of(KafkaRelease release, int brokers, Map<String, String> config) {
     int derivedFactor = Math.min(DEFAULT_REPLICATION_FACTOR, Math.max(1, brokers));
     int defaultFactor = parseIntProperty(config, DEFAULT_FACTOR, derivedFactor);
     int minIsr = parseIntProperty(config, MIN_ISR, defaultMinIsrFor(defaultFactor));

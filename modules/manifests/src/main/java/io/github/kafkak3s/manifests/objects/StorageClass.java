@@ -84,6 +84,11 @@ public record StorageClass(String name, Optional<K8sObject> object) {
     };
   }
 
+  /** Returns whether the provisioner is the one that comes with K3s. */
+  public boolean usesK3sProvisioner() {
+    return provisioner().equals("rancher.io/local-path");
+  }
+
   /**
    * Returns whether the name resembles a storage class that is typically preinstalled in a cluster.
    */

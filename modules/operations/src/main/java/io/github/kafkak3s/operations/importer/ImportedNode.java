@@ -98,17 +98,32 @@ record ImportedNode(
                   : ". kafka.yaml allows only one value for all volumes, so " + COPY_TOPICS_ADVICE);
     }
 
-    /** Returns a copy whose comment also states if the storage class cannot create volumes. */
+    /** Returns a copy whose comment also states if K3s alone cannot create the volumes. */
     Disk withProvisioningComment(List<K8sObject> objects) {
       StorageClass used =
           StorageClass.of(objects, Optional.of(storageClass).filter(name -> !name.isEmpty()));
-      if (!used.lacksProvisioner(objects)) {
-        return this;
+      return new Disk(
+          size,
+          storageClass,
+          volumes,
+          logDir,
+          user,
+          (comment + provisioningAdvice(used, objects)).strip());
+    }
+
+    private String provisioningAdvice(StorageClass used, List<K8sObject> objects) {
+      if (used.lacksProvisioner(objects)) {
+        return " The manifests have no provisioner for the class %s, so new PVCs stay Pending. Create a PersistentVolume for each, or set nodes and path instead of class (docs/declared-volumes.md)."
+            .formatted(used.name());
       }
-      String advice =
-          " The manifests have no provisioner for the class %s, so new PVCs stay Pending. Create a PersistentVolume for each, or set nodes and path instead of class (docs/declared-volumes.md)."
-              .formatted(used.name());
-      return new Disk(size, storageClass, volumes, logDir, user, (comment + advice).strip());
+      if (storageClass.isEmpty() || used.usesK3sProvisioner()) {
+        return "";
+      }
+      String missing = used.provisioner().isEmpty()
+          ? "The class " + used.name()
+          : "The provisioner %s of the class %s".formatted(used.provisioner(), used.name());
+      return " %s is not part of K3s. Unless it is installed, new PVCs stay Pending. K3s comes with the class %s."
+          .formatted(missing, StorageClass.K3S_DEFAULT);
     }
 
     /** Returns a disk of unknown size. */

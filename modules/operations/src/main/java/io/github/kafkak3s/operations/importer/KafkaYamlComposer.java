@@ -30,7 +30,7 @@ final class KafkaYamlComposer {
   private static final List<String> METADATA = List.of("metadata");
   private static final Set<String> SECURITY_FIELDS =
       Set.of("tls", "authentication", "networkPolicy");
-  private static final String POOLS = "nodePools";
+  static final String POOLS = "nodePools";
   private static final String LISTENERS = "listeners";
   private static final String CLASS_NAME_SETTINGS =
       ".*\\.class(\\.name)?|(kafka\\.metrics|metric)\\.reporters";
@@ -102,6 +102,7 @@ final class KafkaYamlComposer {
     cluster
         .topics()
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
+    ReplicationFields.fitToBrokers(draft, cluster);
     cluster.notes().forEach(note -> draft.addComment(note.toComment(), note.path()));
     return draft;
   }

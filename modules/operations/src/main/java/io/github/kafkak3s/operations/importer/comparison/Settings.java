@@ -32,7 +32,7 @@ public record Settings(Map<String, Optional<String>> values, OptionCatalogue cat
   }
 
   /** Returns the normalized value of a property, with Kafka's default applied. */
-  String effectiveValue(String name) {
+  public String effectiveValue(String name) {
     Optional<KafkaOption> option = catalogue.findBrokerProperty(name);
     if (values.containsKey(name)) {
       return values.get(name).map(value -> normalize(option, value)).orElse(UNKNOWN);
