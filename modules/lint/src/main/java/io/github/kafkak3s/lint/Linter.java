@@ -108,6 +108,8 @@ final class Linter {
       }
     }
     removeSuperseded(input, byRule, superseded);
+    UnreadSettings unread = new UnreadSettings(input.bundle());
+    byRule.values().forEach(findings -> findings.replaceAll(unread::deferIfUnread));
     UncertainInputs uncertain = new UncertainInputs(input.bundle());
     byRule.values().forEach(findings -> findings.replaceAll(uncertain::lowerIfUncertain));
     for (RegisteredRule rule : rules) {

@@ -45,6 +45,7 @@ class DataAdviceTest {
       Map.entry("KK4005", "mounts a config file that does not change the log directories"),
       Map.entry("KK4006", "moves a mount of config files"),
       Map.entry("KK4012", "see neverAdvisesAnEmptyDirOverData"),
+      Map.entry("KK4013", "keeps the log directory and the cluster id"),
       Map.entry("KK5008", "--cascade=orphan keeps pods and PVCs"),
       Map.entry("KK5016", "--cascade=orphan keeps pods and PVCs"),
       Map.entry("KK5019", "deletes a Secret that cert-manager issues again"),

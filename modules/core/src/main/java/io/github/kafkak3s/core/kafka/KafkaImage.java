@@ -128,6 +128,11 @@ public final class KafkaImage {
     return block.firstValueOf("entrypoint").orElse("");
   }
 
+  /** Returns the image's ENTRYPOINT and CMD, or an empty list for an unknown image. */
+  public List<String> startCommand() {
+    return block.valuesOf("command");
+  }
+
   /** Returns the programs that the entrypoint needs to start Kafka. */
   public List<String> entrypointPrograms() {
     return block.valuesOf("starts");

@@ -50,6 +50,8 @@ public final class KafkaReleases {
     CLUSTER_ID_AS_TEXT("3.7"),
     /** The host of a voter must not be 0.0.0.0. */
     ROUTABLE_VOTERS("3.8"),
+    /** {@code controller.quorum.bootstrap.servers} can replace the voter list (KIP-853). */
+    DYNAMIC_QUORUM("3.9"),
     /** SASL does not call {@code Subject.getSubject}, which fails from Java 23 on (KAFKA-17078). */
     SASL_ON_JAVA_23("3.9.1"),
     /** The log cleaner keeps the last batch of a cleaning round, even if empty (KAFKA-17076). */

@@ -15,7 +15,6 @@ import io.github.kafkak3s.manifests.start.ResolvedPod;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -198,12 +197,12 @@ final class ConfigSources {
   }
 
   /**
-   * Adds the default for {@code listeners}. If that property is unset, the Apache and Confluent
-   * images derive it from the advertised ports and bind to 0.0.0.0.
+   * Adds the default for {@code listeners}. If that property is unset, or its variable is empty,
+   * the Apache and Confluent images derive it from the advertised ports and bind to 0.0.0.0.
    */
   private void addDerivedListeners(KafkaNodeConfigBuilder options) {
     Optional<NodeProperty> advertised = options.get("advertised.listeners");
-    if (options.get("listeners").isPresent()
+    if (options.get("listeners").filter(own -> !isEmptyVariable(own)).isPresent()
         || isDedicatedController(options)
         || advertised.isEmpty()
         || advertised.get().origin() == PropertyOrigin.FILE) {
@@ -214,9 +213,16 @@ final class ConfigSources {
       bound.add(address.name() + "://0.0.0.0:" + address.port());
     }
     if (!bound.isEmpty()) {
-      options.addImageDefaults(
-          Map.of("listeners", String.join(",", bound)), node.container().envLocation());
+      options.put(NodeProperty.ofDefault(
+          "listeners",
+          String.join(",", bound),
+          node.container().envLocation(),
+          PropertyOrigin.IMAGE));
     }
+  }
+
+  private static boolean isEmptyVariable(NodeProperty property) {
+    return property.isFromVariable() && property.value().equals(Optional.of(""));
   }
 
   private static boolean isDedicatedController(KafkaNodeConfigBuilder options) {

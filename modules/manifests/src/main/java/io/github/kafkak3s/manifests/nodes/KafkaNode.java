@@ -248,6 +248,20 @@ public record KafkaNode(
     return UnreadVariables.of(resolvedPod, effectiveConfig);
   }
 
+  /**
+   * Returns whether Kafka reads none of the declared settings, and runs with a sample file or with
+   * the image's defaults instead.
+   */
+  public boolean ignoresDeclaredConfig() {
+    boolean runsWithDefaults =
+        effectiveConfig.findExplicitOrImageDefault("process.roles").isPresent()
+            && effectiveConfig.allProperties().stream().noneMatch(NodeProperty::isExplicit);
+    return runsWithDefaults
+            && isStartedByImageEntrypoint()
+            && !intendedConfigFiles().isEmpty()
+        || unreadVariables().areWholeConfig();
+  }
+
   /** Returns whether Kafka is started with a sample file that its release no longer has. */
   public boolean startsWithRemovedSample() {
     return (isReleaseKnown || container().image().isMutable())

@@ -89,6 +89,19 @@ public record PodIdentity(Workload workload, int index) {
     };
   }
 
+  /**
+   * Returns the downward API field that was probably meant, if the given field is an always empty
+   * variant of a StatefulSet pod's index or name.
+   */
+  public Optional<String> findIntendedField(String path) {
+    if (!workload.object().hasKind("StatefulSet")
+        || !downwardApiValue(path).equals(Optional.of(""))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        path.endsWith("name']") ? "metadata.name" : "metadata.labels['" + INDEX_LABEL + "']");
+  }
+
   private Optional<String> label(String key) {
     if (workload.object().hasKind("StatefulSet")) {
       if (key.equals(INDEX_LABEL)) {

@@ -7,6 +7,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,7 +16,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** KK4009: reports a controller that does not open its controller listener. */
+/**
+ * KK4009: reports a controller that does not open its controller listener, and a broker that does
+ * not name it.
+ */
 public final class ControllerListenerMissing implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -23,8 +27,37 @@ public final class ControllerListenerMissing implements LintRule {
     for (KafkaNode node : bundle.nodes()) {
       if (node.isController() && node.effectiveConfig().isComplete() && areListenersKnown(node)) {
         checkControllerListener(node.effectiveConfig(), node, reported, reporter);
+      } else if (!node.isController() && node.index() == 0 && !node.mayRunBitnamiEntrypoint()) {
+        checkDedicatedBroker(node, reporter);
       }
     }
+  }
+
+  /** A broker uses the name to look up the security protocol for its connection to the quorum. */
+  private static void checkDedicatedBroker(KafkaNode node, Reporter reporter) {
+    String property = "controller.listener.names";
+    KafkaNodeConfig config = node.effectiveConfig();
+    boolean hasNoName = config.isDefinitelyUnset(property)
+        || config.listValue(property).filter(List::isEmpty).isPresent();
+    if (!hasNoName || !config.listValue("process.roles").equals(Optional.of(List.of("broker")))) {
+      return;
+    }
+    String name = reporter.bundle().clusterOf(node).stream()
+        .flatMap(cluster -> cluster.controllers().stream())
+        .flatMap(controller -> controller.listeners().stream())
+        .filter(NodeListener::isController)
+        .map(NodeListener::name)
+        .findFirst()
+        .orElse("CONTROLLER");
+    reporter
+        .at(
+            config.locationOf(property),
+            "%s is a broker in KRaft mode, but %s has no value".formatted(node.podName(), property))
+        .about(property)
+        .causedBy(ForeignImageVariable.findCausingRuleId(node, property))
+        .consequence(
+            "Kafka exits at startup, because a broker needs this name to connect to the controllers")
+        .help("set %s=%s. Do not add this listener to listeners".formatted(property, name));
   }
 
   /**

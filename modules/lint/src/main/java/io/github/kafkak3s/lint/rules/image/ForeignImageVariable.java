@@ -1,11 +1,14 @@
 package io.github.kafkak3s.lint.rules.image;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.start.EnvVariable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,11 +35,65 @@ public final class ForeignImageVariable implements TemplateRule {
       return;
     }
     Set<String> used = node.referencedVariableNames();
-    for (EnvVariable variable : node.environment().all()) {
-      imageThatReads(node, variable.name())
-          .filter(reader -> !used.contains(variable.name()))
-          .ifPresent(reader -> report(reporter, node, variable, reader));
+    List<EnvVariable> foreign = node.environment().all().stream()
+        .filter(variable -> imageThatReads(node, variable.name()).isPresent())
+        .filter(variable -> !used.contains(variable.name()))
+        .toList();
+    // The findings of a workload are merged into one, so its help must cover every variable.
+    List<String> names = foreign.stream().map(EnvVariable::name).toList();
+    for (EnvVariable variable : foreign) {
+      report(reporter, node, variable)
+          .help(helpText(node, names))
+          .movesDataIf(names.stream().anyMatch(name -> movesLogDirectory(node, name)));
     }
+  }
+
+  private static String helpText(KafkaNode node, List<String> variables) {
+    if (variables.size() == 1) {
+      return findNewName(node, variables.get(0))
+          .map(name -> "rename the variable to " + name)
+          .orElse("remove this variable");
+    }
+    List<String> settings = new ArrayList<>();
+    List<String> steps = new ArrayList<>();
+    List<String> useless = new ArrayList<>();
+    for (String variable : variables) {
+      Optional<String> newName = findNewName(node, variable);
+      if (newName.isEmpty()) {
+        useless.add(variable);
+      } else if (newName.get().endsWith(CLUSTER_ID)) {
+        steps.add("rename %s to %s".formatted(variable, newName.get()));
+      } else {
+        settings.add(variable);
+      }
+    }
+    if (!useless.isEmpty()) {
+      steps.add(0, "remove " + Texts.joinWithAnd(useless));
+    }
+    if (!settings.isEmpty()) {
+      steps.add(describeRenames(node, settings));
+    }
+    return String.join(". Then ", steps);
+  }
+
+  private static String describeRenames(KafkaNode node, List<String> variables) {
+    String first = variables.get(0);
+    String example = "rename %s to %s".formatted(first, findNewName(node, first).orElseThrow());
+    return variables.size() == 1
+        ? example
+        : "%s, and change the prefix of %s in the same way"
+            .formatted(example, Texts.joinWithAnd(variables.subList(1, variables.size())));
+  }
+
+  /** Returns the name that a variable needs in the node's image, unless that name is in use. */
+  private static Optional<String> findNewName(KafkaNode node, String variable) {
+    return equivalentVariable(node.image(), variable).filter(name -> !isSet(node, name));
+  }
+
+  private static boolean movesLogDirectory(KafkaNode node, String variable) {
+    return intendedProperty(node.image(), variable)
+        .filter(LogDirectory::isSetBy)
+        .isPresent();
   }
 
   /**
@@ -78,27 +135,20 @@ public final class ForeignImageVariable implements TemplateRule {
             .isPresent();
   }
 
-  private static void report(
-      Reporter reporter, KafkaNode node, EnvVariable variable, String reader) {
+  private static Reporter.FindingBuilder report(
+      Reporter reporter, KafkaNode node, EnvVariable variable) {
+    String reader = imageThatReads(node, variable.name()).orElseThrow();
     String image = node.container().image().shortRepository();
     String made = node.image()
         .propertyForVariable(variable.name())
         .map(option -> "Kafka ignores the unknown setting %s, and ".formatted(option))
         .orElse("");
-    reporter
+    return reporter
         .at(
             variable.location(),
             "the variable %s works only with %s, but this container runs %s"
                 .formatted(variable.name(), reader, image))
         .consequence(made + describeEffectiveValue(node, variable.name()))
-        .help(equivalentVariable(node.image(), variable.name())
-            .filter(name -> !isSet(node, name))
-            .map(name -> "rename the variable to %s".formatted(name))
-            .orElse("remove this variable"))
-        .movesDataIf(imageWithOtherNamingScheme(node.image())
-            .propertyForVariable(variable.name())
-            .filter(LogDirectory::isSetBy)
-            .isPresent())
         .about(node.image().propertyForVariable(variable.name()).orElse(variable.name()));
   }
 

@@ -5,10 +5,12 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kubernetes.ImageRegistries;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.ImageRef;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -42,12 +44,15 @@ public final class FrozenImage implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        checkImage(container, reporter);
+        Optional<KafkaNode> node = bundle.nodesOf(workload).stream()
+            .filter(each -> each.container().equals(container))
+            .findFirst();
+        checkImage(container, node, reporter);
       }
     }
   }
 
-  private static void checkImage(Container container, Reporter reporter) {
+  private static void checkImage(Container container, Optional<KafkaNode> node, Reporter reporter) {
     ImageRef image = container.image();
     if (container.node().at("image") == null) {
       return;
@@ -84,13 +89,14 @@ public final class FrozenImage implements LintRule {
             .at(location, "the image " + shown + " is no longer updated")
             .severity(WARNING)
             .consequence("the image gets no security fixes and no newer Kafka release");
-    report.help("use " + suggestedImage(image)
-        + ". Alternatively, use a copy of the image in your own registry");
+    String replacement = node.map(each -> ImageReplacement.helpText(each, reporter.bundle()))
+        .orElse("use " + suggestedImage(image));
+    report.help(replacement + ". Alternatively, use a copy of the image in your own registry");
   }
 
   private static String suggestedImage(ImageRef image) {
     return image.repository().endsWith("/kafka")
-        ? "apache/kafka with the same log directory and cluster id"
+        ? "apache/kafka, which has Kafka's tools in " + KafkaImage.APACHE.toolDirectory()
         : "another image of the same program";
   }
 

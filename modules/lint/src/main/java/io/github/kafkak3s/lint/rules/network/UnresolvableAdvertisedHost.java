@@ -12,6 +12,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Placeholder;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.quorum.EmptyPodField;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.Route;
@@ -281,6 +282,13 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Service selects a single broker.
    */
   private static String helpText(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+    Optional<String> wrongField = node.declaredConfig()
+        .findExplicit("advertised.listeners")
+        .filter(setting -> advertisedHost(node, listener).startsWith("."))
+        .flatMap(setting -> EmptyPodField.findHelp(node, setting));
+    if (wrongField.isPresent()) {
+      return wrongField.get();
+    }
     boolean hasNames = !node.workload().subdomain().isEmpty()
         && (node.workload().object().hasKind("StatefulSet")
             || node.pod().hostName().isPresent());

@@ -12,6 +12,7 @@ import io.github.kafkak3s.lint.rules.quorum.DuplicateNodeId;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.PodIdentity;
 import java.util.HashSet;
@@ -38,6 +39,8 @@ public final class InvalidOptionValue implements LintRule {
       "zookeeper.connect",
       "host:port");
 
+  private static final Set<String> NODE_ID_PROPERTIES = Set.of("node.id", "broker.id");
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     ZooKeeperServerIdCheck.check(bundle, reporter);
@@ -57,7 +60,8 @@ public final class InvalidOptionValue implements LintRule {
                   setting.name() + " has an invalid value: " + problem.get().reason())
               .about(setting.name())
               .consequence("Kafka rejects the value and exits at startup")
-              .help(problem.get().help());
+              .help(problem.get().help())
+              .movesDataIf(LogDirectory.isSetBy(setting.name()));
         }
       }
     }
@@ -69,7 +73,7 @@ public final class InvalidOptionValue implements LintRule {
       return "write each entry as %s, with single commas between them".formatted(form);
     }
     boolean isRandom = setting.text().raw().contains(PodIdentity.SAMPLE_RANDOM_SUFFIX);
-    return setting.name().equals("node.id")
+    return NODE_ID_PROPERTIES.contains(setting.name())
         ? (isRandom
                 ? "do not derive the id from the pod's name, which ends with random letters. Instead, "
                 : "")
@@ -89,7 +93,26 @@ public final class InvalidOptionValue implements LintRule {
     }
     return findValueProblem(setting, node)
         .map(reason -> new Problem(reason, helpText(setting, node)))
-        .or(() -> findStructureProblem(setting, node));
+        .or(() -> findStructureProblem(setting, node))
+        .or(() -> findEmptyListProblem(setting, node));
+  }
+
+  /**
+   * Finds an empty list that older releases reject only after they have parsed the config. The
+   * entrypoints of Confluent and Bitnami may skip an empty variable.
+   */
+  private static Optional<Problem> findEmptyListProblem(NodeProperty setting, KafkaNode node) {
+    boolean needsValue = switch (setting.name()) {
+      case "log.dirs", "listeners" -> true;
+      case "advertised.listeners" -> node.isBroker();
+      case "process.roles" -> node.declaredConfig().isDefinitelyUnset("zookeeper.connect");
+      default -> false;
+    };
+    boolean reachesKafka = !node.mayRunBitnamiEntrypoint()
+        && (!setting.isFromVariable() || node.image().isApache());
+    return needsValue && reachesKafka && setting.value().filter(String::isBlank).isPresent()
+        ? Optional.of(new Problem("the list is empty", "give %s a value".formatted(setting.name())))
+        : Optional.empty();
   }
 
   private static Optional<Problem> findStructureProblem(NodeProperty setting, KafkaNode node) {

@@ -1,12 +1,15 @@
 package io.github.kafkak3s.lint.rules.options;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -18,6 +21,12 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final String LOCATION = "ssl.keystore.location";
   private static final String TYPE = "ssl.keystore.type";
   private static final String PASSWORD = "ssl.keystore.password";
+  private static final Set<String> FILE_TYPES = Set.of("JKS", "JCEKS", "PKCS12", "PEM");
+
+  /** The other types of the JDK, and the types of Bouncy Castle, which FIPS images contain. */
+  private static final Set<String> PROVIDER_TYPES =
+      Set.of("PKCS11", "DKS", "CASEEXACTJKS", "BCFKS", "BCPKCS12", "BKS", "FIPS", "UBER");
+
   private static final Pattern PEM_FILE_NAME = Pattern.compile(".*\\.(?:pem|crt|cer|key)");
 
   private static final Pattern PATH =
@@ -61,8 +70,14 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     Optional<String> type = findExplicitOption(listener, TYPE)
         .map(NodeProperty::value)
         .orElseGet(() -> node.declaredConfig().value(TYPE));
-    if (location.isEmpty() || type.isEmpty() || !node.usesBuiltInSslEngineFactory(listener)) {
+    if (type.isEmpty() || !node.usesBuiltInSslEngineFactory(listener)) {
       return false;
+    }
+    if (location.isEmpty() || location.get().value().filter(String::isBlank).isPresent()) {
+      return reportIfOnlyPasswordIsSet(listener, type.get().trim());
+    }
+    if (reportIfTypeIsUnknown(listener, type.get().trim())) {
+      return true;
     }
     String path = location.get().value().orElse("").trim().toLowerCase(Locale.ROOT);
     if (type.get().trim().equalsIgnoreCase("PEM")) {
@@ -85,6 +100,50 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
         .consequence("Kafka cannot load the key store and exits at startup")
         .help(isPem ? "set %s to PEM".formatted(TYPE) : "set " + PASSWORD)
         .about(LOCATION);
+    return true;
+  }
+
+  private boolean reportIfOnlyPasswordIsSet(NodeListener listener, String type) {
+    Optional<NodeProperty> password = findExplicitOption(listener, PASSWORD);
+    // The entrypoint derives the location from this variable. A PKCS11 token has no file.
+    if (password.isEmpty()
+        || !node.declaredConfig().isComplete()
+        || !node.environment().isDefinitelyUnset("KAFKA_SSL_KEYSTORE_FILENAME")
+        || !FILE_TYPES.contains(type.toUpperCase(Locale.ROOT))) {
+      return false;
+    }
+    reporter
+        .at(
+            password.get().definitionLocation(),
+            "%s is set, but the listener %s has no %s"
+                .formatted(password.get().name(), listener.name(), LOCATION))
+        .consequence("Kafka cannot load the key store and exits at startup")
+        .help(
+            "set %s to the path of the key store. If the key is in ssl.keystore.key, remove the password instead"
+                .formatted(LOCATION))
+        .about(LOCATION);
+    return true;
+  }
+
+  private boolean reportIfTypeIsUnknown(NodeListener listener, String type) {
+    String name = type.toUpperCase(Locale.ROOT);
+    Optional<NodeProperty> setting = findExplicitOption(listener, TYPE);
+    if (setting.isEmpty()
+        || FILE_TYPES.contains(name)
+        || PROVIDER_TYPES.contains(name)
+        || !Placeholders.findReferences(setting.get().rawValue()).isEmpty()
+        || !node.declaredConfig().isDefinitelyUnset("security.providers")) {
+      return false;
+    }
+    reporter
+        .at(
+            setting.get().definitionLocation(),
+            "%s is %s, which is not a key store type"
+                .formatted(setting.get().name(), Texts.quote(type)))
+        .consequence("Kafka cannot load the key store and exits at startup")
+        .help("set %s to PKCS12, JKS or PEM, to match the key store file"
+            .formatted(setting.get().name()))
+        .about(TYPE);
     return true;
   }
 

@@ -11,6 +11,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -64,6 +65,11 @@ public final class DuplicateNodeId implements WorkloadRule {
 
   /** Returns help text that explains how to give each pod of the workload a unique node id. */
   public static String helpText(KafkaNode node) {
+    Optional<String> wrongField =
+        node.nodeIdProperty().flatMap(setting -> EmptyPodField.findHelp(node, setting));
+    if (wrongField.isPresent()) {
+      return wrongField.get();
+    }
     String id = node.usesZooKeeper() ? "broker.id" : "node.id";
     if (node.workload().object().hasKind("StatefulSet")) {
       return "derive " + id

@@ -63,7 +63,7 @@ public final class DynamicQuorumFormat implements LintRule {
                     + initialVotersHelp(bundle, node));
         continue;
       }
-      if (!isFormattedByKnownScript(node)) {
+      if (!isFormattedByKnownScript(node) || node.ignoresDeclaredConfig()) {
         continue;
       }
       Optional<String> flag = findFlag(format.displayArguments(), VOTER_FLAGS);
@@ -90,6 +90,11 @@ public final class DynamicQuorumFormat implements LintRule {
             .help(initialVotersHelp(bundle, node));
       }
     }
+  }
+
+  /** Returns whether a node's disk is formatted with the initial voters of a dynamic quorum. */
+  static boolean namesInitialVoters(KafkaNode node) {
+    return findFlag(node.formatCommand().displayArguments(), VOTER_FLAGS).isPresent();
   }
 
   /** Returns help text that lists the format flags for defining the initial voters. */

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** KK2102: reports a static voter list that does not match the cluster's controllers. */
+/** KK2102: reports a voter list that is missing, or does not match the cluster's controllers. */
 public final class VotersMismatch implements ClusterRule {
   private static final String QUORUM_BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
 
@@ -33,6 +33,9 @@ public final class VotersMismatch implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode node : cluster.nodes()) {
       checkWildcardVoter(node, cluster, reporter);
+      if (node.index() == 0) {
+        MissingVotersCheck.check(node, cluster, reporter);
+      }
     }
     if (areRolesAndIdsKnown(cluster) && !cluster.controllers().isEmpty()) {
       for (Voters voters : distinctVoterLists(cluster)) {

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.references;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaImage;
+import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.objects.Container;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reports misspelled Kafka tools, and paths that exist only in a different Kafka image. */
 record ImagePathCheck(Container container, Reporter reporter) {
@@ -95,12 +97,32 @@ record ImagePathCheck(Container container, Reporter reporter) {
                   .formatted(path, container.image().text()))
           .consequence(
               "the container exits (no such file or directory), and the pod is in CrashLoopBackOff")
-          .help(
-              image.hasJava()
-                  ? "use the equivalent path in this image. The configured path exists only in "
-                      + owner.getValue().displayName()
-                  : UnknownToolCall.NO_KAFKA_TOOLS_HELP);
+          .help(helpText(path, owner.getValue(), image));
     }
+  }
+
+  /** Names the counterpart in the container's image of a path in another image. */
+  private static String helpText(String path, KafkaImage owner, KafkaImage image) {
+    String reason = ". The configured path exists only in " + owner.displayName();
+    boolean isEntrypoint = owner.startCommand().contains(path);
+    if (isEntrypoint) {
+      return "start Kafka with %s, without further arguments"
+              .formatted(String.join(" ", image.startCommand()))
+          + reason;
+    }
+    if (!image.hasJava()) {
+      return UnknownToolCall.NO_KAFKA_TOOLS_HELP;
+    }
+    Optional<KafkaTool> tool = KafkaTool.of(path.substring(path.lastIndexOf('/') + 1));
+    if (tool.isPresent()) {
+      return "write " + image.toolPath(tool.get().name()) + reason;
+    }
+    return "use the paths of this image, which starts with %s and has Kafka's tools in %s and its configuration in %s"
+            .formatted(
+                String.join(" ", image.startCommand()),
+                image.toolDirectory(),
+                image.configDirectory().orElseThrow())
+        + reason;
   }
 
   /**

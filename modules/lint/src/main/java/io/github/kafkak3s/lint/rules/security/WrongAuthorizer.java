@@ -8,9 +8,19 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** KK8014: reports a ZooKeeper-based authorizer on a KRaft node. */
+/**
+ * KK8014: reports a ZooKeeper-based authorizer on a KRaft node, or an authorizer that Kafka lacks.
+ */
 public final class WrongAuthorizer implements NodeRule {
+  private static final String STANDARD_AUTHORIZER =
+      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
+  /** Matches the names in Kafka's own packages, and the standard authorizer without its package. */
+  private static final Pattern MISSPELLED_AUTHORIZER =
+      Pattern.compile("(org\\.apache\\.kafka|kafka\\.security)\\.[\\w.]+|StandardAuthorizer");
+
   private static final Set<String> ZOOKEEPER_AUTHORIZERS =
       Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
 
@@ -18,10 +28,20 @@ public final class WrongAuthorizer implements NodeRule {
   public void check(KafkaNode node, Reporter reporter) {
     Optional<NodeProperty> fact =
         node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
-    if (!node.usesZooKeeper()
-        && fact.isPresent()
-        && ZOOKEEPER_AUTHORIZERS.contains(fact.get().value().orElse("").trim())) {
+    if (fact.isEmpty() || node.usesZooKeeper()) {
+      return;
+    }
+    String name = fact.get().value().orElse("").trim();
+    if (ZOOKEEPER_AUTHORIZERS.contains(name)) {
       reportZooKeeperAuthorizer(reporter, node, fact.get());
+    } else if (!name.equals(STANDARD_AUTHORIZER)
+        && MISSPELLED_AUTHORIZER.matcher(name).matches()) {
+      reporter
+          .at(
+              fact.get().definitionLocation(),
+              "authorizer.class.name is %s, but Kafka has no such authorizer".formatted(name))
+          .consequence("Kafka cannot load the class and exits at startup")
+          .help("set authorizer.class.name=" + STANDARD_AUTHORIZER);
     }
   }
 
@@ -38,6 +58,6 @@ public final class WrongAuthorizer implements NodeRule {
                 ? "Kafka " + node.release().minorVersion()
                     + " exits at startup with ClassNotFoundException"
                 : "Kafka exits at startup, because zookeeper.connect is not set")
-        .help("set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        .help("set authorizer.class.name=" + STANDARD_AUTHORIZER);
   }
 }
