@@ -77,7 +77,7 @@ spec:
 # Fields that were not imported from Kafka orders: kafkaExporter.
 
 #> Records at risk:
-#>   - Topics whose min.insync.replicas was 3 and is now 2: orders.placed.
+#>   - Topics whose min.insync.replicas was 3 and is now 2 (KK3501): orders.placed.
 #> Clients must change:
 #>   - The listener external was external (port 9094, SASL_SSL, SCRAM-SHA-512) and is now internal (port 9094, SASL_SSL, SCRAM-SHA-512).
 #>   - The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to orders-bootstrap:9093 or orders-bootstrap:9094.

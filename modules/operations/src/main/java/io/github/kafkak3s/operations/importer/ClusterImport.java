@@ -95,6 +95,7 @@ public final class ClusterImport {
    */
   public ImportResult run(ImportedCluster cluster, List<String> header) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
+    Map<List<String>, String> corrected = ReplicationFields.fitToBrokers(draft, cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
     for (List<String> path : draft.leafPaths()) {
       if (path.get(path.size() - 1).equals("replicas")
@@ -128,16 +129,20 @@ public final class ClusterImport {
     }
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     header.forEach(line -> shortest.addComment(line, List.of()));
-    return compareWithSource(cluster, shortest, rejected);
+    return compareWithSource(cluster, shortest, rejected, corrected);
   }
 
   /**
    * Compiles the finished draft, and compares the bundle with the old cluster.
    *
    * @param rejected the id of the rule that rejected each removed field
+   * @param corrected the id of the rule that required each changed field
    */
   private ImportResult compareWithSource(
-      ImportedCluster cluster, KafkaYamlDraft draft, Map<List<String>, String> rejected) {
+      ImportedCluster cluster,
+      KafkaYamlDraft draft,
+      Map<List<String>, String> rejected,
+      Map<List<String>, String> corrected) {
     List<Difference> differences = new ArrayList<>();
     Map<List<String>, String> unreported = new LinkedHashMap<>(rejected);
     Optional<ManifestModel> bundle =
@@ -145,7 +150,8 @@ public final class ClusterImport {
     if (bundle.isPresent()) {
       for (Difference difference :
           ClusterComparison.compare(cluster.source(), WorkloadFacts.ofGenerated(bundle.get()))) {
-        String rule = unreported.remove(difference.path());
+        String rule = rejected.getOrDefault(difference.path(), corrected.get(difference.path()));
+        unreported.remove(difference.path());
         differences.add(rule == null ? difference : difference.withRule(rule));
         if (COMMENTED_FIELDS.contains(difference.path()) || difference.harm() == Harm.KEPT_RISK) {
           draft.addComment(difference.text() + ".", difference.path());

@@ -102,7 +102,6 @@ final class KafkaYamlComposer {
     cluster
         .topics()
         .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
-    ReplicationFields.fitToBrokers(draft, cluster);
     cluster.notes().forEach(note -> draft.addComment(note.toComment(), note.path()));
     return draft;
   }

@@ -28,6 +28,7 @@ final class ReplicationFields {
   private final ImportedCluster cluster;
   private final Settings old;
   private final int brokers;
+  private final Map<List<String>, String> rulesByField = new HashMap<>();
 
   private ReplicationFields(KafkaYamlDraft draft, ImportedCluster cluster, Settings old) {
     this.draft = draft;
@@ -40,17 +41,19 @@ final class ReplicationFields {
         .sum();
   }
 
-  static void fitToBrokers(KafkaYamlDraft draft, ImportedCluster cluster) {
-    cluster.source().nodes().stream()
+  /** Corrects the draft, and returns the id of the rule that required each changed field. */
+  static Map<List<String>, String> fitToBrokers(KafkaYamlDraft draft, ImportedCluster cluster) {
+    return cluster.source().nodes().stream()
         .filter(NodeFacts::isBroker)
         .findFirst()
         .map(broker -> new ReplicationFields(draft, cluster, broker.settings()))
         // For one broker, the defaults are the only possible values.
         .filter(fields -> fields.brokers > 1)
-        .ifPresent(ReplicationFields::fitAll);
+        .map(ReplicationFields::fitAll)
+        .orElse(Map.of());
   }
 
-  private void fitAll() {
+  private Map<List<String>, String> fitAll() {
     List<String> shared = List.of(SPEC, CONFIG);
     fitConfig(shared);
     Setting defaults = effectiveSettings(shared).get(0);
@@ -63,6 +66,7 @@ final class ReplicationFields {
     for (String topic : cluster.topics().keySet()) {
       fitTopic(topic, defaults.factor(), highestMinIsr);
     }
+    return rulesByField;
   }
 
   private void fitConfig(List<String> config) {
@@ -98,6 +102,7 @@ final class ReplicationFields {
 
   private void lowerMinIsr(List<String> path, long minIsr) {
     draft.put(brokers - 1L, path);
+    rulesByField.put(path, "KK3501");
     draft.addComment(
         "%s was lowered from %s to %s, so that writes continue while one of the %s brokers restarts (KK3501)."
             .formatted(nameOf(path), minIsr, brokers - 1, brokers),
@@ -107,12 +112,14 @@ final class ReplicationFields {
   private void fitFactor(List<String> path, long factor, long minIsr) {
     if (factor > brokers) {
       draft.put((long) brokers, path);
+      rulesByField.put(path, "KK3006");
       draft.addComment(
           "%s was lowered from %s to the number of brokers (KK3006)."
               .formatted(nameOf(path), factor),
           path);
     } else if (minIsr > 1 && factor <= minIsr) {
       draft.put(minIsr + 1, path);
+      rulesByField.put(path, "KK3501");
       draft.addComment(
           "%s was raised to %s, so that writes with a minimum ISR of %s continue while a broker restarts (KK3501)."
               .formatted(nameOf(path), minIsr + 1, minIsr),
