@@ -1,7 +1,7 @@
 import com.sun.management.OperatingSystemMXBean;
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.BackgroundTask;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import io.github.kafkak3s.node.network.NetworkProbes;
 import io.github.kafkak3s.node.usage.MetricsEndpoint;
 import java.io.IOException;
@@ -54,16 +54,18 @@ final class ProbeBenchmark {
         advertised.listeners=BROKER://%s:%s
         """.formatted(voters, host(id), BROKER_PORT));
     AgentContext context = new AgentContext(config, directory);
+    TaskRunner tasks = new TaskRunner();
     InetAddress address = InetAddress.getByName(host(id));
     for (int port : new int[] {BROKER_PORT, CONTROLLER_PORT, AgentPort.number().getAsInt()}) {
       MetricsEndpoint endpoint = new MetricsEndpoint(
           new ServerSocket(port, 0, address), page -> context.reports().findPage(page).orElse(""));
-      BackgroundTask.repeat("server", 1, () -> {
+      tasks.add("server", 1, () -> {
         endpoint.serveNextRequest();
         return 0;
       });
     }
-    NetworkProbes.start(context);
+    tasks.add("network-probes", NetworkProbes.PAUSE_MILLIS, NetworkProbes.createTask(context));
+    tasks.start();
     return context;
   }
 

@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          d892804afcea7944bddcdd9c73e56eb9b6630c7df1782b247d353ec2e8f9baf5
+          c7f4bc59f969fef5f52dafcd2b0dcaf18e9f368d2a8235d3d4cf4f25b9ca8d8c
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -149,6 +150,23 @@ class PackageDependenciesTest {
           "com.sun.management..", // The JRE's module jdk.management.
           "java..",
           "javax..");
+
+  @ArchTest
+  static final ArchRule onlyInternalsPackageTouchesKafkasServer = noClasses()
+      .that()
+      .resideInAPackage(ROOT_PACKAGE_PREFIX + "node..")
+      .and()
+      .resideOutsideOfPackage(ROOT_PACKAGE_PREFIX + "node.internals")
+      .should()
+      .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
+              "java.lang.reflect..", "javax.management..", "kafka..", "scala..", "com.yammer..")
+          .or(JavaClass.Predicates.resideInAPackage("org.apache.kafka..")
+              .and(JavaClass.Predicates.resideOutsideOfPackages(
+                  "org.apache.kafka.common..", "org.apache.kafka.clients.."))))
+      .orShould()
+      .callMethod(Class.class, "forName", String.class)
+      .orShould()
+      .callMethod(Thread.class, "getAllStackTraces");
 
   @ArchTest
   static final ArchRule buildGatesDoNotLoadBrokersPackage = noClasses()

@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 0682460cd47587227131b0dc309457272617297598f8862b378d8b2bd4723d14
+    kafka-k3s/jar-sha256: 9b4caacc87cba9efc807101af863ff73d890bfb11aef482a37079ff8ff3fad98
 binaryData:
-  node-2-0682460cd4758722.jar: BASE64
+  node-2-9b4caacc87cba9ef.jar: BASE64

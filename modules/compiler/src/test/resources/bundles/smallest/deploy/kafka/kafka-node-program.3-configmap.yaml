@@ -22,6 +22,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: ea5aebf9ab9003ecc58bb18aa4799eb3a5fdd8e3e7681104cb547319395059e9
+    kafka-k3s/jar-sha256: 70d69369783b24a611480077e7bdd913f4ae79deae925ffcb8605f13fcbb4ceb
 binaryData:
-  node-3-ea5aebf9ab9003ec.jar: BASE64
+  node-3-70d69369783b24a6.jar: BASE64

@@ -21,7 +21,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 2568995d3afc0274a899b4f64e84e4103274ee55b5b5dcb1504521d79bccdb91
-    kafka-k3s/program-version: "10"
+    kafka-k3s/jar-sha256: 5b213e3932909507f54cdd1b70d6ff3848a8592d22e706d908b975748af58dbc
+    kafka-k3s/program-version: "11"
 binaryData:
   node.jar: BASE64

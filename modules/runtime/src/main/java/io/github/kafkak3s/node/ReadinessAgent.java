@@ -1,7 +1,6 @@
 package io.github.kafkak3s.node;
 
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.common.Reports;
@@ -9,6 +8,7 @@ import io.github.kafkak3s.node.disk.AbandonedBackupLinks;
 import io.github.kafkak3s.node.readiness.LocalReplicaSyncCheck;
 import io.github.kafkak3s.node.readiness.MetadataLogCheck;
 import io.github.kafkak3s.node.readiness.ReadinessStatus;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import io.github.kafkak3s.node.usage.MetricsEndpoint;
 import io.github.kafkak3s.node.usage.UsageReporter;
 import java.io.IOException;
@@ -62,44 +62,46 @@ public final class ReadinessAgent {
   public static void premain(String arguments) throws IOException {
     int comma = arguments.lastIndexOf(',');
     NodeProperties node = new NodeProperties(Path.of(arguments.substring(0, comma)));
-    start(
-        node,
-        Path.of(arguments.substring(comma + 1)),
-        new UsageReporter(node, new Reports(node)),
-        new ClusterView());
+    TaskRunner tasks = new TaskRunner();
+    addTasks(
+        tasks, node, Path.of(arguments.substring(comma + 1)), new Reports(node), new ClusterView());
+    tasks.start();
   }
 
-  /** Starts the agent, which updates the view after each check. */
-  static void start(NodeProperties node, Path file, UsageReporter usage, ClusterView view)
+  /** Adds the tasks of this agent. They update the view after each check. */
+  static void addTasks(
+      TaskRunner tasks, NodeProperties node, Path file, Reports reports, ClusterView view)
       throws IOException {
     // Clear the status left by the previous run of the container.
     writeStatusFile(file, "");
-    BackgroundTask.repeat("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
+    tasks.add("readiness-heartbeat", HEARTBEAT_MILLIS, () -> {
       Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
       return HEARTBEAT_MILLIS;
     });
     try {
       ReadinessAgent agent = new ReadinessAgent(node, file, view);
-      BackgroundTask.repeat("readiness", FIRST_PAUSE_MILLIS, agent::check);
+      tasks.add("readiness", FIRST_PAUSE_MILLIS, agent::check);
     } catch (RuntimeException e) {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
-    reportUsage(node, usage, file.resolveSibling(UsageReporter.FILE_NAME));
+    UsageReporter usage = new UsageReporter(node, reports);
+    reportUsage(tasks, node, usage, file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
-      BackgroundTask.repeat("backup-links", LINKS_PAUSE_MILLIS, () -> {
+      tasks.add("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());
         return LINKS_PAUSE_MILLIS;
       });
     }
   }
 
-  private static void reportUsage(NodeProperties node, UsageReporter usage, Path file) {
+  private static void reportUsage(
+      TaskRunner tasks, NodeProperties node, UsageReporter usage, Path file) {
     if (AgentPort.number().isEmpty()) {
       return;
     }
     int port = AgentPort.number().getAsInt();
-    BackgroundTask.repeat("usage", UsageReporter.PAUSE_MILLIS, () -> {
+    tasks.add("usage", UsageReporter.PAUSE_MILLIS, () -> {
       writeStatusFile(file, usage.measure());
       return UsageReporter.PAUSE_MILLIS;
     });
@@ -108,7 +110,7 @@ public final class ReadinessAgent {
           node.bindHost().isEmpty() ? null : InetAddress.getByName(node.bindHost());
       MetricsEndpoint endpoint =
           new MetricsEndpoint(new ServerSocket(port, /* backlog= */ 0, address), usage::page);
-      BackgroundTask.repeat("usage-metrics", FIRST_PAUSE_MILLIS, () -> {
+      tasks.add("agent-port", FIRST_PAUSE_MILLIS, () -> {
         endpoint.serveNextRequest();
         return 0;
       });
@@ -133,7 +135,9 @@ public final class ReadinessAgent {
     try {
       return replicas
           .flatMap(LocalReplicaSyncCheck::reasonNotReady)
-          .or(metadataLog::reasonNotReady);
+          .or(metadataLog::reasonNotReady)
+          .or(() -> view.partitionUnderRepair()
+              .map(partition -> pod + " repairs its replica of " + partition));
     } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);
     }

@@ -207,7 +207,7 @@ public final class AdminCommands {
       Thread.sleep(PAUSE_MILLIS);
     }
     try (Elections elections = new Elections(metadata, config, new Log(out))) {
-      elections.electBestRunning(offline);
+      elections.electBestRunning(offline, List.of());
       elections.restorePreferredLeaders();
     }
   }

@@ -4,6 +4,7 @@ import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static io.github.kafkak3s.power.PowerCutCases.CONTROLLER;
 import static io.github.kafkak3s.power.PoweredCluster.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.loopback.BareNode;
@@ -48,6 +49,34 @@ final class DamageCases {
     bootAll();
     assertContainsAll(cluster.node("kafka-2").log(), "ends at offset 5, but had reached offset 50");
     assertEquals(50, cluster.sumEndOffsets("cut"));
+  }
+
+  void agentReportsHooksAndEvidence() throws Exception {
+    Path usage = cluster.node("kafka-0").directory().resolve("usage");
+    List<String> expected = List.of(
+        "hook.index-check=1",
+        "hook.log-comparison=1",
+        "hook.transaction-markers=1",
+        "producerIds=");
+    Polling.until(
+        () -> Files.exists(usage) ? Files.readString(usage) : "",
+        text -> expected.stream().allMatch(text::contains) && !text.contains("failing."));
+    Path stamp = cluster.logDirectories("kafka-0").get(0).resolve("last-report");
+    assertTrue(Long.parseLong(Files.readString(stamp)) > 0);
+  }
+
+  /** Kafka no longer lists the logs of a failed disk. Run it last. */
+  void verificationFailsWithOfflineDisk() throws Exception {
+    Polling.until(
+        () -> cluster.runReplicasScript("kafka-0", "verify"), result -> result.exitCode() == 0);
+    Path disk = cluster.logDirectories("kafka-1").get(1);
+    Files.move(disk, disk.resolveSibling("removed"));
+    cluster.node("kafka-1").awaitLog("Stopping serving logs in dir");
+
+    Polling.until(
+        () -> cluster.runReplicasScript("kafka-0", "verify").output(),
+        output -> output.contains("kafka-0: intact") && output.contains("kafka-1: not verified"));
+    assertContainsAll(cluster.node("kafka-1").log(), "A log directory is offline");
   }
 
   /** The image is too recent for the disk's own files to show its age. */

@@ -68,6 +68,17 @@ class PowerCutAllReleasesTest {
   }
 
   @Reproduces({})
+  void agentWorksWithCustomMetricReporter(String release) throws Exception {
+    try (PoweredCluster cluster =
+        PoweredCluster.start(release, PowerCutCases.WITH_CUSTOM_REPORTER)) {
+      DamageCases cases = new DamageCases(cluster);
+      cases.lastLeaderHasDamagedSegment();
+      cases.agentReportsHooksAndEvidence();
+      cases.verificationFailsWithOfflineDisk();
+    }
+  }
+
+  @Reproduces({})
   void damagedDisksEraseNothing(String release) throws Exception {
     try (PoweredCluster cluster = PoweredCluster.start(release, PowerCutCases.DEDICATED)) {
       DamageCases cases = new DamageCases(cluster.setAgentProperty("electionGraceSeconds=20"));

@@ -26,6 +26,10 @@ final class PowerCutCases {
         kafka: {roles: [broker], replicas: 3, firstNodeId: 0, storage: {size: 1Gi, volumes: 2}}
       """;
 
+  /** The same cluster without most of Kafka's JMX beans, which the agent must not need. */
+  static final String WITH_CUSTOM_REPORTER =
+      DEDICATED + "config: {metric.reporters: " + SilentReporter.class.getName() + "}";
+
   private PowerCutCases() {}
 
   /** Broker 2 has also the only replica of a partition, which must not keep it from starting. */

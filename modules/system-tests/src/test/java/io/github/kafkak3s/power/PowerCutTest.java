@@ -8,11 +8,13 @@ import org.junit.jupiter.api.Test;
 class PowerCutTest {
   @Test
   void damagedOrEmptyDiskErasesNothing() throws Exception {
-    try (PoweredCluster cluster = PoweredCluster.start("4.3.1", PowerCutCases.DEDICATED)) {
+    try (PoweredCluster cluster =
+        PoweredCluster.start("4.3.1", PowerCutCases.WITH_CUSTOM_REPORTER)) {
       DamageCases damage = new DamageCases(cluster);
       damage.repairsDamagedLeaderAndCopiedGap();
       damage.interruptedRepairRestoresReplicas();
       damage.lastLeaderHasDamagedSegment();
+      damage.agentReportsHooksAndEvidence();
       damage.zeroedTimeIndexExpiresNothing();
       PowerCutCases.transactionEndsWhilePartitionIsOffline(cluster);
 

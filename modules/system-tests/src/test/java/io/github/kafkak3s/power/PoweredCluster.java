@@ -50,7 +50,7 @@ final class PoweredCluster implements AutoCloseable {
   private final Random random = new Random(1);
   private final List<String> withoutAgent = new ArrayList<>();
 
-  private String agentProperties = "";
+  private String agentProperties = " -Dkafka-k3s.unreadyDelaySeconds=0";
   private int acknowledged;
   private int groups;
 

@@ -11,6 +11,7 @@ import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.RecordedLog;
+import io.github.kafkak3s.program.placement.ClusterLayout;
 import io.github.kafkak3s.program.placement.MinIsrCaps;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.placement.ReplicaMover;
@@ -21,11 +22,14 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -140,8 +144,37 @@ class ReplicaMoverTest {
     assertNull(throttleRateOfReceivingBroker());
   }
 
+  /**
+   * A repair adds its replica back in this way. Cancelling that would leave one replica too few.
+   */
   @Test
   @Order(4)
+  void letsCopyThatOnlyAddsReplicaToDrainingBrokerFinish() throws Exception {
+    DynamicConfigs configs = new DynamicConfigs(admin);
+    cluster.createTopic("repaired", 0, Map.of(MIN_ISR, "1", THROTTLED_REPLICAS, "*"));
+    fill("repaired");
+    configs.set(DynamicConfigs.brokerResource(1), THROTTLE_RATE, "10000");
+    admin
+        .alterPartitionReassignments(Map.of(
+            new TopicPartition("repaired", 0),
+            Optional.of(new NewPartitionReassignment(List.of(0, 1)))))
+        .all()
+        .get();
+    Polling.until(
+        "the brokers know of the copy",
+        () -> ClusterLayout.read(admin).replicaCounts().containsKey(1));
+    ReplicaMover mover = moverFor(output, "drain 1");
+
+    assertEquals(Progress.BUSY, mover.runRound(admin));
+
+    assertEquals(1, runningReassignments());
+    admin.deleteTopics(List.of("repaired")).all().get();
+    configs.delete(DynamicConfigs.brokerResource(1), THROTTLE_RATE);
+    runUntilSettled(moverFor(new RecordedLog(), "drain 1"), admin);
+  }
+
+  @Test
+  @Order(5)
   void unregistersRemovedBrokerOnceAfterItHasStopped() throws Exception {
     AtomicInteger requests = new AtomicInteger();
     Admin counting = adminThatCountsUnregistrations(requests);

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.upgrade;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;
@@ -90,13 +91,16 @@ public record OutdatedParts(Cluster cluster) {
             && !cluster.hasRestarter()
             && !cluster.isScaledUp();
       case NEW_DISK_GUARD, DISK_WATCHDOG, LOG_COMPARISON -> cluster.brokers().size() > 1;
+      case LOSS_WITHOUT_SYNCING ->
+        needs(Feature.LIMITED_HOLDS)
+            && cluster.brokers().stream().anyMatch(node -> !syncsByDefault(node));
+      case LIMITED_HOLDS ->
+        cluster.has(Feature.LOG_COMPARISON) && cluster.brokers().size() > 1;
       case ELECTION_EVIDENCE, WATCHDOG_CHECKS_PARTITIONS ->
         cluster.has(Feature.NEW_DISK_GUARD) && cluster.brokers().size() > 1;
       case POSTPONED_DURABILITY ->
         needs(Feature.ELECTION_EVIDENCE) && !cluster.has(Feature.ELECTION_EVIDENCE);
-      case TIME_INDEX_CHECK ->
-        cluster.brokers().stream()
-            .anyMatch(node -> "1".equals(node.options().get("log.flush.interval.messages")));
+      case TIME_INDEX_CHECK -> cluster.brokers().stream().anyMatch(OutdatedParts::syncsByDefault);
       case TRANSACTION_MARKERS ->
         cluster.brokers().size() > 1
             && cluster.release().isAtLeast(KafkaReleases.Threshold.SKIPS_OFFLINE_MARKERS);
@@ -159,6 +163,10 @@ public record OutdatedParts(Cluster cluster) {
           POLICY_REQUIRES_DRAIN,
           IGNORED_OLD_VOLUMES -> true;
     };
+  }
+
+  private static boolean syncsByDefault(ClusterNode broker) {
+    return "1".equals(broker.options().get("log.flush.interval.messages"));
   }
 
   private boolean expiresProducersEarly() {

@@ -174,6 +174,16 @@ public enum Feature {
   AGENT_HEALTH(pods(Level.AGENT_HEALTH)
       .effect("The agent in the Kafka pods reports its own failures.")
       .fixes("A task of the agent can fail unnoticed.")),
+  LOSS_WITHOUT_SYNCING(pods(Level.AGENT_HEALTH)
+      .protects(Concern.RECORDS)
+      .effect(
+          "A broker that has lost committed records waits for the other replicas, also if its topics do not sync. If a node stays off after a power cut, it waits for you (docs/agent.md#holds).")
+      .fixes("In a topic that does not sync, one damaged disk can erase records on all replicas.")),
+  LIMITED_HOLDS(pods(Level.AGENT_HEALTH)
+      .protects(Concern.AVAILABILITY)
+      .effect("A broker that has lost no records waits for its peers for at most a minute.")
+      .fixes(
+          "After an outage, intact brokers can wait for as long as another one loads its logs.")),
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),

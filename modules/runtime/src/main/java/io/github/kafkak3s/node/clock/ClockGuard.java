@@ -1,10 +1,11 @@
 package io.github.kafkak3s.node.clock;
 
 import io.github.kafkak3s.node.common.AgentContext;
-import io.github.kafkak3s.node.common.BackgroundTask;
-import io.github.kafkak3s.node.common.KafkaGauges;
+import io.github.kafkak3s.node.common.Hold;
 import io.github.kafkak3s.node.common.LogFiles;
+import io.github.kafkak3s.node.internals.KafkaGauges;
 import io.github.kafkak3s.node.readiness.ReadinessStatus;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +22,15 @@ public final class ClockGuard {
   /** The code of a temporary failure in {@code sysexits.h}. */
   private static final int EXIT_CODE = 75;
 
-  private static final long TICK_MILLIS = 250;
-  private static final long STATE_PAUSE_MILLIS = 2_000;
+  public static final long TICK_MILLIS = 250;
+  public static final long STATE_PAUSE_MILLIS = 2_000;
 
   /** Without a quorum, Kafka's controlled shutdown would wait for five minutes. */
   private static final long SHUTDOWN_MILLIS = 15_000;
 
   private final AgentContext context;
   private final Path holdMarker;
+  private final Hold hold;
   private final FrozenTimers timers;
   private final ClockWatch watch;
   private final PeerClockReader reader = new PeerClockReader();
@@ -37,7 +39,7 @@ public final class ClockGuard {
   private volatile boolean leadsQuorum;
 
   /** Publishes this node's clock, and adds the measurements to the reports. */
-  public ClockGuard(AgentContext context) {
+  public ClockGuard(AgentContext context) throws IOException {
     this.context = context;
     this.holdMarker = context.directory().resolve("clock-ahead");
     this.timers =
@@ -47,6 +49,10 @@ public final class ClockGuard {
         Files.exists(holdMarker),
         lastRun(context.node().logDirectories().get(0), ClockReading.now()),
         timers);
+    this.hold = context.hold(Hold.Reason.CLOCK);
+    if (watch.isHeld()) {
+      hold.begin();
+    }
     context.reports().addPage(PeerClockReader.PAGE, this::page);
     context.reports().addUsage(watch::report);
     context
@@ -68,15 +74,11 @@ public final class ClockGuard {
     }
   }
 
-  /** Starts the watch, and blocks while this clock is known to be far ahead. */
+  /** Blocks while this clock is known to be far ahead. Another thread must call {@link #tick}. */
   public void awaitSafeStart() throws InterruptedException {
-    boolean isHeld = watch.isHeld();
-    BackgroundTask.repeat("clock-watch", TICK_MILLIS, this::tick);
-    BackgroundTask.repeat("clock-state", STATE_PAUSE_MILLIS, this::readState);
-    if (isHeld) {
+    if (hold.isActive()) {
       System.out.println("Kafka waits until its clock agrees with the other Kafka nodes.");
       released.await();
-      System.out.println("The clocks agree again, so Kafka starts.");
     }
   }
 
@@ -85,14 +87,19 @@ public final class ClockGuard {
   }
 
   /** Runs in its own thread, because neither the watch nor the page may wait for a disk. */
-  private long readState() throws IOException {
-    leadsQuorum = KafkaGauges.isQuorumLeader();
+  public long readState() throws IOException {
+    leadsQuorum = KafkaGauges.isActiveController();
     String status = Files.readString(context.directory().resolve("readiness"));
     isReady = status.strip().equals(ReadinessStatus.READY);
     return STATE_PAUSE_MILLIS;
   }
 
-  private long tick() throws IOException, InterruptedException {
+  /** Compares the clocks if that is due, and returns the milliseconds until the next run. */
+  public long tick() throws IOException, InterruptedException {
+    if (hold.endIfOverridden()) {
+      watch.override();
+      release();
+    }
     ClockReading start = ClockReading.now();
     if (!watch.needsComparison(start)) {
       return TICK_MILLIS;
@@ -100,8 +107,8 @@ public final class ClockGuard {
     ClockComparison comparison = reader.compareWith(context.peerHosts());
     switch (watch.decide(start, comparison, ClockReading.now())) {
       case START:
-        released.countDown();
-        Files.deleteIfExists(holdMarker);
+        System.out.println("The clocks agree again, so Kafka starts.");
+        release();
         break;
       case HALT:
         haltAndHold();
@@ -115,10 +122,16 @@ public final class ClockGuard {
     return TICK_MILLIS;
   }
 
+  private void release() throws IOException {
+    hold.end();
+    released.countDown();
+    Files.deleteIfExists(holdMarker);
+  }
+
   /** Skips the controlled shutdown, during which retention would keep running. */
   private void haltAndHold() throws IOException {
     // The marker's disk may be full or hang.
-    BackgroundTask.repeat("clock-halt", 2 * TICK_MILLIS, ClockGuard::halt);
+    TaskRunner.repeatUntilExit("clock-halt", 2 * TICK_MILLIS, ClockGuard::halt);
     System.out.println("Halting because the clock of " + context.node().pod()
         + " is far ahead of the other Kafka nodes. Retention would delete records too early.");
     Files.writeString(holdMarker, "");
@@ -129,13 +142,12 @@ public final class ClockGuard {
     System.out.println("Restarting because the clock of " + context.node().pod()
         + " has stepped back. Kafka's timers would be frozen for "
         + timers.remainingMillis() / 1_000 + " s.");
-    BackgroundTask.repeat("clock-halt", SHUTDOWN_MILLIS, ClockGuard::halt);
+    TaskRunner.repeatUntilExit("clock-halt", SHUTDOWN_MILLIS, ClockGuard::halt);
     // The call blocks, and the clock may still jump forward during the shutdown.
     new Thread(() -> System.exit(EXIT_CODE), "clock-restart").start();
   }
 
-  private static long halt() {
+  private static void halt() {
     Runtime.getRuntime().halt(EXIT_CODE);
-    return 0;
   }
 }

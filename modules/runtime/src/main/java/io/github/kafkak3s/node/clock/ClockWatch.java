@@ -31,6 +31,7 @@ final class ClockWatch {
   private final FrozenTimers timers;
   private ClockReading trusted;
   private boolean wasConfirmed;
+  private boolean isOverridden;
   private Optional<ClockReading> compared = Optional.empty();
   private volatile ClockComparison latest = new ClockComparison(List.of(), 0);
   private volatile boolean isHeld;
@@ -77,10 +78,17 @@ final class ClockWatch {
     if (comparison.confirmsClock()) {
       trusted = end;
       wasConfirmed = true;
-    } else if (isBroker && comparison.isFarAhead(jump) && !isInGracePeriod(end)) {
+      isOverridden = false;
+    } else if (isBroker && !isOverridden && comparison.isFarAhead(jump) && !isInGracePeriod(end)) {
       return Action.HALT;
     }
     return timers.takeTurn(end, comparison) ? Action.RESTART : Action.NONE;
+  }
+
+  /** Ends the hold, and trusts this clock until the peers have confirmed it. */
+  void override() {
+    isHeld = false;
+    isOverridden = true;
   }
 
   private boolean isInGracePeriod(ClockReading now) {
@@ -97,9 +105,6 @@ final class ClockWatch {
 
   void report(Map<String, Long> values) {
     latest.peers.forEach(peer -> values.put("clock.offsetMillis." + peer.host, peer.offsetMillis));
-    if (isHeld) {
-      values.put("clock.held", 1L);
-    }
     if (timers.isLongFreeze()) {
       values.put("clock.steppedBackMillis", timers.remainingMillis());
     }

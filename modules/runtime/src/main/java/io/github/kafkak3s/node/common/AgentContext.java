@@ -3,6 +3,7 @@ package io.github.kafkak3s.node.common;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ public final class AgentContext {
   private final Map<Integer, String> initialBrokers = new TreeMap<>();
   private final ClusterView view = new ClusterView();
   private final Reports reports;
+  private final Map<Hold.Reason, Hold> holds = new EnumMap<>(Hold.Reason.class);
 
   /**
    * Reads the Kafka node's config.
@@ -29,6 +31,11 @@ public final class AgentContext {
     this.node = new NodeProperties(properties);
     this.directory = directory;
     this.reports = new Reports(node);
+    for (Hold.Reason reason : Hold.Reason.values()) {
+      Hold hold = new Hold(reason, directory);
+      holds.put(reason, hold);
+      reports.addUsage(hold::report);
+    }
     Path policy = properties.resolveSibling(POLICY_FILE);
     if (Files.exists(policy)) {
       for (String line : Files.readAllLines(policy)) {
@@ -54,6 +61,10 @@ public final class AgentContext {
 
   public Reports reports() {
     return reports;
+  }
+
+  public Hold hold(Hold.Reason reason) {
+    return holds.get(reason);
   }
 
   /** Returns whether the agent may elect leaders and shut Kafka down without a request. */

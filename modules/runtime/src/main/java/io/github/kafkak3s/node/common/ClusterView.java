@@ -2,6 +2,7 @@ package io.github.kafkak3s.node.common;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The facts about the cluster that the readiness checks have last read from Kafka. The other tasks
@@ -12,6 +13,21 @@ public final class ClusterView {
   private volatile boolean hasOfflinePartitions;
   private volatile Map<Integer, String> brokers = Map.of();
   private volatile List<String> controllers = List.of();
+  private volatile Optional<String> partitionUnderRepair = Optional.empty();
+
+  /** Returns whether the broker in this JVM has started. */
+  public boolean isBrokerRunning() {
+    return !brokers.isEmpty();
+  }
+
+  /** Returns the partition whose replica this broker is replacing, which makes it unready. */
+  public Optional<String> partitionUnderRepair() {
+    return partitionUnderRepair;
+  }
+
+  public void setPartitionUnderRepair(Optional<String> partition) {
+    this.partitionUnderRepair = partition;
+  }
 
   /** Returns whether a partition of this broker has no leader. */
   public boolean hasOfflinePartitions() {

@@ -60,6 +60,11 @@ public final class PartitionState {
     return state.isrNodes().contains(broker);
   }
 
+  /** Returns the replicas whose broker is fenced, or whose log directory is offline. */
+  public List<Integer> offlineReplicas() {
+    return state.offlineReplicas();
+  }
+
   /** Returns the replicas whose broker is not fenced and whose log directory is online. */
   public List<Integer> onlineReplicas() {
     List<Integer> online = new ArrayList<>(replicas());

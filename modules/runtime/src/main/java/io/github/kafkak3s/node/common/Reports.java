@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The output of the agent's tasks: for the {@code status} goal, for Prometheus and for the other
@@ -20,7 +21,7 @@ public final class Reports {
   private final NodeProperties node;
   private final List<Consumer<Map<String, Long>>> usage = new CopyOnWriteArrayList<>();
   private final Map<String, Supplier<Number>> gauges = new ConcurrentSkipListMap<>();
-  private final Map<String, Supplier<Set<String>>> partitionGauges = new ConcurrentSkipListMap<>();
+  private final Map<String, Supplier<List<String>>> labeledGauges = new ConcurrentSkipListMap<>();
   private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
 
   public Reports(NodeProperties node) {
@@ -37,9 +38,13 @@ public final class Reports {
     gauges.put(name, value);
   }
 
-  /** Adds the metric {@code kafka_node_<name>}, with the value 1 for each of some partitions. */
-  public void addPartitionGauge(String name, Supplier<Set<String>> partitions) {
-    partitionGauges.put(name, partitions);
+  /** Adds the metric {@code kafka_node_<name>}, with the value 1 for each value of a label. */
+  public void addLabeledGauge(String name, String label, Supplier<Set<String>> values) {
+    labeledGauges.put(
+        name,
+        () -> values.get().stream()
+            .map(value -> label + "=\"" + value + "\"")
+            .collect(Collectors.toList()));
   }
 
   /** Publishes ASCII text on the {@link AgentPort}, which has no authentication. */
@@ -55,8 +60,9 @@ public final class Reports {
     gauges.forEach((name, value) -> action.accept(name, value.get()));
   }
 
-  public void forEachPartitionGauge(BiConsumer<String, Set<String>> action) {
-    partitionGauges.forEach((name, partitions) -> action.accept(name, partitions.get()));
+  /** Passes each gauge's name, and the labels of its series, such as {@code partition="a-0"}. */
+  public void forEachLabeledGauge(BiConsumer<String, List<String>> action) {
+    labeledGauges.forEach((name, series) -> action.accept(name, series.get()));
   }
 
   public Optional<String> findPage(String name) {

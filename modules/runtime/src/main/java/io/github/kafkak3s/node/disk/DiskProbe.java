@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * Measures how long a log directory takes to write and sync one byte. One thread calls
  * {@link #run}, and any thread may read the results.
  */
-final class DiskProbe {
-  static final long PAUSE_MILLIS = 2_000;
+public final class DiskProbe {
+  public static final long PAUSE_MILLIS = 2_000;
   static final String FILE_NAME = "disk-probe";
 
   private final Path file;
@@ -29,7 +29,7 @@ final class DiskProbe {
   }
 
   /** Runs one probe, and returns the milliseconds until the next. A failed write is not a hang. */
-  long run() throws IOException {
+  public long run() throws IOException {
     startNanos = System.nanoTime();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -1,16 +1,13 @@
 package io.github.kafkak3s.node.disk;
 
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.internals.BrokerThreads;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -34,28 +31,37 @@ public final class DiskWatchdog {
   /** The code of an I/O error in {@code sysexits.h}. */
   private static final int EXIT_CODE = 74;
 
-  private static final long PAUSE_MILLIS = 1_000;
+  public static final long PAUSE_MILLIS = 1_000;
   private static final long HANDOVER_MILLIS = 10_000;
   private static final int TIMEOUT_MILLIS = 3_000;
-
-  /** The threads that write records. Even when idle, they wake up at least once a second. */
-  private static final Pattern WRITER_THREAD =
-      Pattern.compile("kafka-request-handler|ReplicaFetcherThread|coordinator-event-processor");
 
   private static final Pattern WAIT_METRIC =
       Pattern.compile("(?m)^kafka_node_disk_wait_seconds ([0-9]+\\.[0-9]+)$");
 
   private final NodeProperties node;
   private final List<DiskProbe> probes = new ArrayList<>();
+  private final HungDiskDetector detector;
 
-  /** Starts to probe each log directory. */
-  public DiskWatchdog(NodeProperties node) {
+  /**
+   * Creates a probe for each log directory.
+   *
+   * @param view has the brokers that were running when this broker last responded
+   */
+  public DiskWatchdog(NodeProperties node, ClusterView view) {
     this.node = node;
-    for (Path directory : new LinkedHashSet<>(node.logDirectories())) {
-      DiskProbe probe = new DiskProbe(directory);
-      probes.add(probe);
-      BackgroundTask.repeat("disk-probe", DiskProbe.PAUSE_MILLIS, probe::run);
-    }
+    new LinkedHashSet<>(node.logDirectories()).forEach(each -> probes.add(new DiskProbe(each)));
+    // A leader removes its followers from the ISR after this time, so act well before it.
+    long lagMillis = node.longValue("replica.lag.time.max.ms", 30_000);
+    this.detector = new HungDiskDetector(
+        Math.max(HungDiskDetector.STALL_MILLIS, lagMillis / 2),
+        this::waitMillis,
+        BrokerThreads::cpuTimeOfWriters,
+        () -> canTakeOver(view.brokers(), AgentPort.number().orElseThrow()));
+  }
+
+  /** Returns the probes. Each needs its own thread, because a hung disk blocks it. */
+  public List<DiskProbe> probes() {
+    return List.copyOf(probes);
   }
 
   /** Adds the measurements of the slowest disk to a usage report. */
@@ -70,47 +76,18 @@ public final class DiskWatchdog {
     return probes.stream().mapToLong(DiskProbe::waitMillis).max().orElse(0);
   }
 
-  /**
-   * Starts the thread that shuts down this broker.
-   *
-   * @param view has the brokers that were running when this broker last responded
-   * @param usagePort the port on which every broker's agent serves its metrics
-   */
-  public void shutDownOnHang(ClusterView view, int usagePort) {
-    // A leader removes its followers from the ISR after this time, so act well before it.
-    long lagMillis = node.longValue("replica.lag.time.max.ms", 30_000);
-    HungDiskDetector detector = new HungDiskDetector(
-        Math.max(HungDiskDetector.STALL_MILLIS, lagMillis / 2),
-        this::waitMillis,
-        DiskWatchdog::cpuTimeOfWriterThreads,
-        () -> canTakeOver(view.brokers(), usagePort));
-    BackgroundTask.repeat("disk-watchdog", PAUSE_MILLIS, () -> {
-      if (detector.isHungAt(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
-        System.out.println("Shutting down because the disk of " + node.pod()
-            + " has not completed a write for " + waitMillis() / 1_000 + " s.");
-        BackgroundTask.repeat("disk-watchdog-exit", HANDOVER_MILLIS, DiskWatchdog::skipHandover);
-        System.exit(EXIT_CODE);
-      }
-      return PAUSE_MILLIS;
-    });
-  }
-
-  /**
-   * Ends Kafka's wait for the controller to approve the shutdown. If the active controller was on
-   * the same disk, this broker cannot learn of its successor, and has been fenced by now. It would
-   * still serve outdated metadata for five minutes.
-   */
-  private static long skipHandover() {
-    Thread.getAllStackTraces().forEach((thread, frames) -> {
-      for (int i = 1; i < frames.length; i++) {
-        if (frames[i].getClassName().endsWith(".BrokerServer")
-            && frames[i].getMethodName().equals("shutdown")
-            && frames[i - 1].getClassName().endsWith(".CompletableFuture")) {
-          thread.interrupt();
-        }
-      }
-    });
-    return HANDOVER_MILLIS;
+  /** Shuts down this broker if its disk hangs, and returns the milliseconds until the next run. */
+  public long run() {
+    if (detector.isHungAt(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
+      System.out.println("Shutting down because the disk of " + node.pod()
+          + " has not completed a write for " + waitMillis() / 1_000 + " s.");
+      // If the active controller was on the same disk, this broker cannot learn of its successor,
+      // and has been fenced by now. It would still serve outdated metadata for five minutes.
+      TaskRunner.repeatUntilExit(
+          "disk-watchdog-exit", HANDOVER_MILLIS, BrokerThreads::interruptControlledShutdown);
+      System.exit(EXIT_CODE);
+    }
+    return PAUSE_MILLIS;
   }
 
   /** Reads the metadata from a broker whose disks respond, and decides with that metadata. */
@@ -139,16 +116,5 @@ public final class DiskWatchdog {
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private static Map<Long, Long> cpuTimeOfWriterThreads() {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    Map<Long, Long> cpuTimes = new HashMap<>();
-    for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
-      if (thread != null && WRITER_THREAD.matcher(thread.getThreadName()).find()) {
-        cpuTimes.put(thread.getThreadId(), threads.getThreadCpuTime(thread.getThreadId()));
-      }
-    }
-    return cpuTimes;
   }
 }

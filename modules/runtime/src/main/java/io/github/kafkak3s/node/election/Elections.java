@@ -8,6 +8,7 @@ import io.github.kafkak3s.program.admin.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,10 +76,47 @@ public final class Elections implements AutoCloseable {
     elect(offline, batch -> selectSafe(batch, published, metadataLog));
   }
 
-  /** Elects the best running replica of each offline partition, even if records may be lost. */
-  public void electBestRunning(List<PartitionState> offline)
+  /**
+   * Elects the best running replica of each offline partition, even if an absent broker may have
+   * more records. A partition stays offline if a broker that has not started yet is known to have a
+   * better replica.
+   *
+   * @param held the brokers that are held back or are loading their logs
+   * @return the partitions that wait for such a broker
+   */
+  public Set<TopicPartition> electBestRunning(
+      List<PartitionState> offline, Collection<PeerLogs> held)
       throws IOException, ExecutionException, InterruptedException {
-    elect(offline, batch -> batch);
+    Set<TopicPartition> deferred = new HashSet<>();
+    for (PartitionState partition : offline) {
+      if (partition.onlineReplicas().isEmpty() && !heldLogsOf(partition, held).isEmpty()) {
+        deferred.add(partition.id());
+      }
+    }
+    elect(offline, batch -> {
+      List<Candidates> selected = new ArrayList<>();
+      for (Candidates candidates : batch) {
+        TopicPartition id = candidates.partition().id();
+        Optional<ReplicaLog> better = heldLogsOf(candidates.partition(), held).stream()
+            .filter(log -> log.isAheadOf(candidates.best()))
+            .findFirst();
+        if (better.isPresent()) {
+          deferred.add(id);
+          outcomes.blocked(id, Obstacle.HELD_REPLICA, better.get() + ", " + candidates);
+        } else {
+          selected.add(candidates);
+        }
+      }
+      return selected;
+    });
+    return deferred;
+  }
+
+  private static List<ReplicaLog> heldLogsOf(PartitionState partition, Collection<PeerLogs> held) {
+    return held.stream()
+        .flatMap(peer -> peer.knownPartOf(partition.uniqueId()).stream())
+        .filter(log -> partition.offlineReplicas().contains(log.broker()))
+        .collect(Collectors.toList());
   }
 
   /** Returns why the elections of this round have left partitions offline. */

@@ -12,7 +12,9 @@ public enum Obstacle {
   /** A running broker did not answer for its replica. */
   UNREADABLE("a running replica cannot be read"),
   /** Kafka would not elect the best replica, as when a broker is cordoned or unregistered. */
-  REJECTED("Kafka has rejected a step of the election");
+  REJECTED("Kafka has rejected a step of the election"),
+  /** A requested election would discard records that a held or loading broker has intact. */
+  HELD_REPLICA("a broker that has not started yet has a more complete replica");
 
   private final String cause;
 

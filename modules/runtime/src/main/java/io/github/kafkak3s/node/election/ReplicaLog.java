@@ -43,7 +43,8 @@ public final class ReplicaLog {
 
   /** Describes the log of a broker that is not running, whose earlier records cannot be read. */
   public static ReplicaLog summary(int broker, long highWatermark, long endOffset, int lastEpoch) {
-    return new ReplicaLog(broker, 0, highWatermark, endOffset, lastEpoch, offset -> NO_EPOCH);
+    long start = lastEpoch == NO_EPOCH ? endOffset : 0;
+    return new ReplicaLog(broker, start, highWatermark, endOffset, lastEpoch, offset -> NO_EPOCH);
   }
 
   static ReplicaLog empty(int broker) {
@@ -73,6 +74,22 @@ public final class ReplicaLog {
   /** Returns whether two logs are equal from the later of their start offsets. */
   boolean endsLike(ReplicaLog other) {
     return endOffset == other.endOffset && lastEpoch == other.lastEpoch;
+  }
+
+  /** Returns whether another log ends with a record of a later leader than this log. */
+  boolean predates(ReplicaLog other) {
+    return lastEpoch != NO_EPOCH && lastEpoch < other.lastEpoch;
+  }
+
+  /**
+   * Returns whether this log ends in a later leader epoch than another log, or else is longer.
+   * Records that the other log has already deleted do not count.
+   */
+  boolean isAheadOf(ReplicaLog other) {
+    if (lastEpoch > other.lastEpoch) {
+      return endOffset > other.startOffset;
+    }
+    return endOffset > other.endOffset && !predates(other);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.node.election;
 
 import io.github.kafkak3s.node.common.NodeConnection;
+import io.github.kafkak3s.node.internals.FetchedRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -98,7 +99,7 @@ public final class ReplicaReader implements AutoCloseable {
       return OptionalLong.empty();
     }
     checkError(partition, data.errorCode());
-    ByteBuffer batch = recordsOf(data);
+    ByteBuffer batch = FetchedRecords.bytesOf(data);
     return OptionalLong.of(
         batch.remaining() < Long.BYTES ? Long.MAX_VALUE : batch.getLong(batch.position()));
   }
@@ -135,7 +136,7 @@ public final class ReplicaReader implements AutoCloseable {
   }
 
   private int epochAt(TopicPartition partition, long offset) throws IOException {
-    ByteBuffer batch = recordsOf(fetch(partition, offset));
+    ByteBuffer batch = FetchedRecords.bytesOf(fetch(partition, offset));
     return batch.hasRemaining()
         ? batch.getInt(batch.position() + EPOCH_POSITION)
         : ReplicaLog.NO_EPOCH;
@@ -193,20 +194,6 @@ public final class ReplicaReader implements AutoCloseable {
   private void checkConnection() throws IOException {
     if (failure != null) {
       throw failure;
-    }
-  }
-
-  /**
-   * Uses reflection, because the record classes are in different packages in different releases.
-   */
-  private static ByteBuffer recordsOf(PartitionData data) throws IOException {
-    try {
-      Object records = PartitionData.class.getMethod("records").invoke(data);
-      return records == null
-          ? ByteBuffer.allocate(0)
-          : (ByteBuffer) records.getClass().getMethod("buffer").invoke(records);
-    } catch (ReflectiveOperationException e) {
-      throw new IOException(e);
     }
   }
 

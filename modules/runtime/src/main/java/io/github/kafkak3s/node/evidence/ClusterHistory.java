@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -68,6 +69,12 @@ public final class ClusterHistory {
    */
   public long lastRecovery(TopicIdPartition partition) {
     return partition(partition.topicId(), partition.partition()).recoveredAt();
+  }
+
+  /** Returns the brokers that have not been in sync since a partition's last unclean election. */
+  public Set<Integer> outdatedAmong(TopicIdPartition partition, List<Integer> replicas) {
+    PartitionHistory history = partition(partition.topicId(), partition.partition());
+    return replicas.stream().filter(history::isOutdated).collect(Collectors.toSet());
   }
 
   /**

@@ -56,7 +56,7 @@ public final class MetadataLog {
   }
 
   /** Returns the history up to the last record that is known to be committed. */
-  ClusterHistory read() throws IOException {
+  public ClusterHistory read() throws IOException {
     long last = committedOffset.getAsLong();
     while (nextOffset <= last) {
       long before = nextOffset;

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node.evidence;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -18,6 +19,9 @@ final class PartitionHistory {
   private long recoveredAt;
   private boolean isOffline;
 
+  /** The brokers that have been in sync since the last unclean election, if one is known. */
+  private final Set<Integer> inSyncSinceUncleanElection = new HashSet<>();
+
   /** Creates the history of a partition about which nothing is known before an offset. */
   PartitionHistory(long start) {
     this.replicasSince = start;
@@ -32,6 +36,11 @@ final class PartitionHistory {
     return recoveredAt;
   }
 
+  /** Returns whether a replica may still have records that an unclean election has given up. */
+  boolean isOutdated(int broker) {
+    return !inSyncSinceUncleanElection.isEmpty() && !inSyncSinceUncleanElection.contains(broker);
+  }
+
   /** Sets unknown replicas, so that a later change of their order is not taken for a move. */
   void learnReplicas(List<Integer> current) {
     if (replicas.isEmpty()) {
@@ -43,6 +52,13 @@ final class PartitionHistory {
     if (change.replicas() != null && !replicas.equals(Set.copyOf(change.replicas()))) {
       replicas = Set.copyOf(change.replicas());
       replicasSince = offset;
+    }
+    if (change.leader() >= 0 && change.leaderRecoveryState() == RECOVERING) {
+      inSyncSinceUncleanElection.clear();
+      inSyncSinceUncleanElection.add(change.leader());
+    }
+    if (change.isr() != null && !inSyncSinceUncleanElection.isEmpty()) {
+      inSyncSinceUncleanElection.addAll(change.isr());
     }
     if (change.leader() == NO_LEADER) {
       isOffline = true;

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 
 /**
  * A broker's statement about its defaults and its replicas, at an offset of the metadata log. The
- * text is a stored format, such as {@code 4711 true 2 in_sync orders-0=lagging}. It has the offset,
- * the two defaults, the state of most replicas, and the replicas that have another state.
+ * text is a stored format, such as {@code 4711 true 2 in_sync orders-0=lagging stamps:0,1}. It has
+ * the offset, the two defaults, the state of most replicas, the replicas that have another state,
+ * and the log directories that have the report's {@linkplain ReportStamps stamp}. Agents up to
+ * defaults version 13 neither write nor read the last part.
  */
 public final class ReplicaReport {
   /** The state of a replica. A replica may always be reported with a later constant. */
@@ -45,18 +47,26 @@ public final class ReplicaReport {
   private static final Pattern TEXT =
       Pattern.compile("([0-9]{1,18}) (true|false) ([0-9]{1,9}) ([a-z_]+)(.*)");
   private static final Pattern EXCEPTION = Pattern.compile(" ([^ =]+)=([a-z_]+)");
+  private static final Pattern STAMPS = Pattern.compile(" stamps:([0-9,]*)");
+  private static final Pattern INDEX = Pattern.compile("[0-9]{1,9}");
 
   private final long offset;
   private final Durability defaults;
   private final State usualState;
   private final Map<String, State> exceptions;
+  private final Set<Integer> stampedDirectories;
 
   private ReplicaReport(
-      long offset, Durability defaults, State usualState, Map<String, State> exceptions) {
+      long offset,
+      Durability defaults,
+      State usualState,
+      Map<String, State> exceptions,
+      Set<Integer> stampedDirectories) {
     this.offset = offset;
     this.defaults = defaults;
     this.usualState = usualState;
     this.exceptions = exceptions;
+    this.stampedDirectories = new TreeSet<>(stampedDirectories);
   }
 
   /**
@@ -71,10 +81,10 @@ public final class ReplicaReport {
       Map<String, State> exceptions = new TreeMap<>(replicas);
       exceptions.values().removeIf(state -> state.compareTo(usual) <= 0);
       if (format(exceptions).length() <= MAX_EXCEPTION_CHARACTERS) {
-        return new ReplicaReport(offset, defaults, usual, exceptions);
+        return new ReplicaReport(offset, defaults, usual, exceptions, Set.of());
       }
     }
-    return new ReplicaReport(offset, defaults, State.IN_SYNC, Map.of());
+    return new ReplicaReport(offset, defaults, State.IN_SYNC, Map.of(), Set.of());
   }
 
   /** Parses a report. The result is empty for any other text. */
@@ -88,11 +98,31 @@ public final class ReplicaReport {
         .matcher(fields.group(5))
         .results()
         .forEach(each -> exceptions.put(each.group(1), State.ofToken(each.group(2))));
+    Matcher stamps = STAMPS.matcher(fields.group(5));
+    Set<Integer> stamped = INDEX
+        .matcher(stamps.find() ? stamps.group(1) : "")
+        .results()
+        .map(each -> Integer.valueOf(each.group()))
+        .collect(Collectors.toSet());
     return Optional.of(new ReplicaReport(
         Long.parseLong(fields.group(1)),
         new Durability(Boolean.parseBoolean(fields.group(2)), Integer.parseInt(fields.group(3))),
         State.ofToken(fields.group(4)),
-        exceptions));
+        exceptions,
+        stamped));
+  }
+
+  /** Returns a copy that vouches for the stamps of the log directories with the given indexes. */
+  public ReplicaReport withStamps(Set<Integer> directories) {
+    return new ReplicaReport(offset, defaults, usualState, exceptions, directories);
+  }
+
+  /**
+   * Returns whether a log directory has gone back in time. A directory that could not be stamped,
+   * or whose agent wrote no stamps, proves nothing.
+   */
+  public boolean showsOldDisk(int directory, long stamp) {
+    return stampedDirectories.contains(directory) && stamp < offset;
   }
 
   long offset() {
@@ -121,8 +151,10 @@ public final class ReplicaReport {
 
   /** Returns the stored format. */
   public String text() {
+    String stamps =
+        stampedDirectories.stream().map(String::valueOf).collect(Collectors.joining(","));
     return offset + " " + defaults.syncsEveryAppend() + " " + defaults.minIsr() + " "
-        + usualState.token + format(exceptions);
+        + usualState.token + format(exceptions) + (stamps.isEmpty() ? "" : " stamps:" + stamps);
   }
 
   private static String format(Map<String, State> exceptions) {

@@ -2,11 +2,13 @@ package io.github.kafkak3s.node.evidence;
 
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
+import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
-import io.github.kafkak3s.node.common.PartitionLog;
 import io.github.kafkak3s.node.common.PartitionState;
 import io.github.kafkak3s.node.evidence.ReplicaReport.State;
+import io.github.kafkak3s.node.internals.LocalBroker;
+import io.github.kafkak3s.node.internals.PartitionLog;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
 import java.io.IOException;
@@ -30,6 +32,12 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
  * could. Not thread-safe.
  */
 public final class ReplicaReporter {
+  /** The pause is short, because a new partition has no evidence until the next report. */
+  public static final long PAUSE_MILLIS = 500;
+
+  /** The pause after a report or its failure, which limits the cost while much is changing. */
+  public static final long REPORT_PAUSE_MILLIS = 2_000;
+
   /** Kafka deletes old segments of the metadata log, so even an unchanged report is repeated. */
   private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -37,6 +45,7 @@ public final class ReplicaReporter {
   private static final short CLIENT_QUOTAS_VERSION = 1;
 
   private final NodeProperties node;
+  private final ClusterView view;
   private final MetadataLog metadataLog;
 
   /** Null until this process has written a report. */
@@ -45,18 +54,20 @@ public final class ReplicaReporter {
   private long writtenNanos;
   private long examinedOffset;
 
-  /**
-   * Creates a reporter.
-   *
-   * @param metadataLog reads only as far as this broker has applied the log
-   */
-  public ReplicaReporter(NodeProperties node, MetadataLog metadataLog) {
+  public ReplicaReporter(NodeProperties node, ClusterView view) {
     this.node = node;
-    this.metadataLog = metadataLog;
+    this.view = view;
+    this.metadataLog =
+        new MetadataLog(node.logDirectories().get(0), LocalBroker::appliedMetadataOffset);
   }
 
-  /** Writes a report if one is due, and returns whether it had to examine the replicas. */
-  public boolean reportIfDue() throws IOException, ReflectiveOperationException {
+  /** Writes a report if one is due, and returns the milliseconds until the next run. */
+  public long run() throws IOException {
+    return view.isBrokerRunning() && reportIfDue() ? REPORT_PAUSE_MILLIS : PAUSE_MILLIS;
+  }
+
+  /** Returns whether it had to examine the replicas. */
+  private boolean reportIfDue() throws IOException {
     ClusterHistory history = metadataLog.read();
     boolean isOutdated = written == null
         || history.reportsDueSince() > written.offset()
@@ -71,8 +82,7 @@ public final class ReplicaReporter {
       if (isOutdated || !report.hasSameStatesAs(written)) {
         // A topic that has only just begun to sync may still have older records in the page cache.
         PartitionLog.flushLogsThatSync();
-        new ReportStamps(node).write(report);
-        save(broker, report);
+        save(broker, new ReportStamps(node).stamp(report));
         written = report;
         writtenNanos = System.nanoTime();
       }

@@ -7,9 +7,14 @@ import io.github.kafkak3s.program.memory.Memory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The file {@value #FILE_NAME} in each log directory, with the offset of the broker's last
@@ -26,14 +31,24 @@ public final class ReportStamps {
     this.node = node;
   }
 
-  void write(ReplicaReport report) {
-    for (Path directory : new LinkedHashSet<>(node.logDirectories())) {
+  private List<Path> directories() {
+    return List.copyOf(new LinkedHashSet<>(node.logDirectories()));
+  }
+
+  /** Stamps the log directories, and returns the report with those that have got the stamp. */
+  ReplicaReport stamp(ReplicaReport report) {
+    List<Path> directories = directories();
+    Set<Integer> stamped = new HashSet<>();
+    for (int index = 0; index < directories.size(); index++) {
       try {
-        SyncedFiles.write(directory.resolve(FILE_NAME), Long.toString(report.offset()));
+        SyncedFiles.write(
+            directories.get(index).resolve(FILE_NAME), Long.toString(report.offset()));
+        stamped.add(index);
       } catch (IOException e) {
-        // The disk is full or has failed. It counts as old at the next start, which is safe.
+        // The disk is full or has failed. The report leaves it out, so it does not count as old.
       }
     }
+    return report.withStamps(stamped);
   }
 
   /**
@@ -42,25 +57,30 @@ public final class ReportStamps {
    * @param clientIds the client ids that have quotas in the current metadata
    */
   public List<Path> findOldDirectories(List<String> clientIds) {
-    long reported = clientIds.stream()
+    Optional<ReplicaReport> last = clientIds.stream()
         .flatMap(id -> Memory.parseEntry(Fact.REPLICA_REPORT, id).stream())
         .filter(entry -> entry.getKey().equals(Integer.toString(node.nodeId())))
         .flatMap(entry -> ReplicaReport.parse(entry.getValue()).stream())
-        .mapToLong(ReplicaReport::offset)
-        .max()
-        .orElse(0);
-    return node.logDirectories().stream()
-        .distinct()
-        .filter(directory -> isBefore(directory, reported))
-        .collect(Collectors.toList());
+        .max(Comparator.comparingLong(ReplicaReport::offset));
+    List<Path> directories = directories();
+    List<Path> old = new ArrayList<>();
+    for (int index = 0; index < directories.size(); index++) {
+      OptionalLong stamp = read(directories.get(index));
+      if (last.isPresent()
+          && stamp.isPresent()
+          && last.get().showsOldDisk(index, stamp.getAsLong())) {
+        old.add(directories.get(index));
+      }
+    }
+    return old;
   }
 
-  private static boolean isBefore(Path directory, long offset) {
+  private static OptionalLong read(Path directory) {
     try {
-      return Long.parseLong(Files.readString(directory.resolve(FILE_NAME))) < offset;
+      return OptionalLong.of(Long.parseLong(Files.readString(directory.resolve(FILE_NAME))));
     } catch (IOException | NumberFormatException e) {
-      // Earlier releases wrote no stamp.
-      return false;
+      // A new disk has no stamp, and has its own marker instead.
+      return OptionalLong.empty();
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HeapWatchdog {
   private static final int EXIT_CODE = 3;
-  private static final long PAUSE_MILLIS = 1_000;
+  public static final long PAUSE_MILLIS = 1_000;
 
   /** The message is encoded in advance, because there may be no memory left to do so. */
   private static final byte[] MESSAGE =
@@ -24,31 +24,22 @@ public final class HeapWatchdog {
   private final GarbageCollectorMXBean[] collectors =
       ManagementFactory.getGarbageCollectorMXBeans().toArray(new GarbageCollectorMXBean[0]);
 
-  private HeapWatchdog() {}
-
-  /** Starts a daemon thread, unless the JVM is configured to survive a lack of memory. */
-  public static void startIfJvmExitsOnOutOfMemory() {
+  /** Returns false if the JVM is configured to survive a lack of memory. */
+  public static boolean jvmExitsOnOutOfMemory() {
     List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
-    if (options.lastIndexOf("-XX:+ExitOnOutOfMemoryError")
-        > options.lastIndexOf("-XX:-ExitOnOutOfMemoryError")) {
-      Thread thread = new Thread(new HeapWatchdog()::watch, "heap-watchdog");
-      thread.setDaemon(true);
-      thread.start();
-    }
+    return options.lastIndexOf("-XX:+ExitOnOutOfMemoryError")
+        > options.lastIndexOf("-XX:-ExitOnOutOfMemoryError");
   }
 
-  private void watch() {
-    try {
-      while (!isOverheadExcessive()) {
-        Thread.sleep(PAUSE_MILLIS);
-      }
+  /** Checks once without allocating memory, and returns the milliseconds until the next run. */
+  public long run() {
+    if (isOverheadExcessive()) {
       System.out.write(MESSAGE, 0, MESSAGE.length);
       System.out.flush();
       // Skip Kafka's shutdown hook, which would need memory.
       Runtime.getRuntime().halt(EXIT_CODE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
+    return PAUSE_MILLIS;
   }
 
   private boolean isOverheadExcessive() {

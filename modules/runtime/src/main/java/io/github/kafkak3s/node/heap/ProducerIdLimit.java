@@ -1,7 +1,7 @@
 package io.github.kafkak3s.node.heap;
 
-import io.github.kafkak3s.node.common.KafkaGauges;
-import io.github.kafkak3s.node.common.PartitionLog;
+import io.github.kafkak3s.node.internals.KafkaGauges;
+import io.github.kafkak3s.node.internals.PartitionLog;
 import io.github.kafkak3s.program.admin.Log;
 import java.util.HashMap;
 import java.util.List;
@@ -51,20 +51,15 @@ public final class ProducerIdLimit {
     sweepNanosByTopic.values().removeIf(nanos -> System.nanoTime() - nanos > REPORT_NANOS);
     expirationMillisByTopic.keySet().retainAll(sweepNanosByTopic.keySet());
     if (KafkaGauges.producerIds().orElse(0L) > limit) {
-      try {
-        Map<String, List<PartitionLog>> logs = PartitionLog.byTopic();
-        expireOldestProducers(logs);
-        rollSegmentsIfDue(logs);
-      } catch (ReflectiveOperationException e) {
-        log.printOnce("The producer ids cannot be limited: " + e + ", caused by " + e.getCause());
-      }
+      Map<String, List<PartitionLog>> logs = PartitionLog.byTopic();
+      expireOldestProducers(logs);
+      rollSegmentsIfDue(logs);
     }
     return PAUSE_MILLIS;
   }
 
   /** Halves the expiration of the topic with the most ids, until a quarter of the limit is free. */
-  private void expireOldestProducers(Map<String, List<PartitionLog>> logs)
-      throws ReflectiveOperationException {
+  private void expireOldestProducers(Map<String, List<PartitionLog>> logs) {
     Map<String, Long> counts = new HashMap<>();
     for (Map.Entry<String, List<PartitionLog>> topic : logs.entrySet()) {
       counts.put(topic.getKey(), PartitionLog.countProducerIds(topic.getValue()));
@@ -110,8 +105,7 @@ public final class ProducerIdLimit {
     expiredSinceRollByTopic.merge(topic, expired, Long::sum);
   }
 
-  private void rollSegmentsIfDue(Map<String, List<PartitionLog>> logs)
-      throws ReflectiveOperationException {
+  private void rollSegmentsIfDue(Map<String, List<PartitionLog>> logs) {
     if (sum(expiredSinceRollByTopic) < limit / 2) {
       return;
     }

@@ -61,7 +61,11 @@ final class Controllers {
         .collect(Collectors.toList());
   }
 
-  /** Returns the lineage for a disk that has caught up with the quorum. It can still be empty. */
+  /**
+   * Returns the lineage for a disk that has caught up with the quorum. It can still be empty. Two
+   * installations are never merged. A foreign disk has the quorum's metadata by now, so it adopts
+   * the lineage of the majority.
+   */
   Lineage extend(Lineage own) {
     List<Answer> caughtUp =
         answers.stream().filter(each -> each.state == State.CAUGHT_UP).collect(Collectors.toList());
@@ -70,6 +74,18 @@ final class Controllers {
     if (isFirst && caughtUp.size() >= majority) {
       return caughtUp.stream().map(each -> each.disk).reduce(own, Lineage::merge);
     }
-    return caughtUp.stream().map(each -> each.lineage).reduce(own, Lineage::merge);
+    List<Lineage> lineages =
+        caughtUp.stream().map(each -> each.lineage).collect(Collectors.toList());
+    Lineage result = lineages.stream()
+        .filter(each -> each.isForeignTo(own))
+        .filter(each -> lineages.stream().filter(each::isRelatedTo).count() >= majority)
+        .findFirst()
+        .orElse(own);
+    for (Lineage other : lineages) {
+      if (!other.isForeignTo(result)) {
+        result = result.merge(other);
+      }
+    }
+    return result;
   }
 }

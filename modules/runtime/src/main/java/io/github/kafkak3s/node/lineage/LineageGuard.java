@@ -2,7 +2,7 @@ package io.github.kafkak3s.node.lineage;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.BackgroundTask;
+import io.github.kafkak3s.node.common.Hold;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.lineage.Controllers.State;
@@ -23,18 +23,21 @@ import java.util.stream.Collectors;
 /**
  * Keeps Kafka from starting beside a controller of another {@link Lineage}. The cluster id comes
  * from Git, so Kafka would accept that controller, and one metadata log would overwrite the other.
- * The file {@value #NAME} in each log directory is a stored format.
+ * The file {@value #NAME} in each log directory is a stored format. So is {@value #CONFLICT_FILE}
+ * in the first, which lists the pods of a conflict until it is resolved.
  */
 public final class LineageGuard {
 
   private static final String NAME = "lineage";
+  private static final String CONFLICT_FILE = "lineage-conflict";
   private static final long PAUSE_MILLIS = 500;
-  private static final long NEW_PAUSE_MILLIS = 2_000;
+  public static final long NEW_PAUSE_MILLIS = 2_000;
   private static final long SETTLED_PAUSE_MILLIS = 60_000;
 
   /**
    * How long to wait for a majority of the controllers, without which Kafka cannot work anyway. The
-   * wait is limited, because a NetworkPolicy may block only the agents' port.
+   * wait is limited unless a conflict is known, because a NetworkPolicy may block only the agents'
+   * port.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -44,7 +47,8 @@ public final class LineageGuard {
   private volatile String directoryId = "";
   private volatile Lineage lineage;
   private volatile boolean isWaiting = true;
-  private volatile List<String> conflicts = List.of();
+  private final Hold hold;
+  private final Path conflictFile;
 
   /** Publishes the lineage of this Kafka node. */
   public LineageGuard(AgentContext context) {
@@ -52,9 +56,8 @@ public final class LineageGuard {
     this.node = context.node();
     this.lineage = readOwn();
     context.reports().addPage(NAME, this::page);
-    context
-        .reports()
-        .addUsage(values -> conflicts.forEach(pod -> values.put("hold.FOREIGN_DISK." + pod, 1L)));
+    this.hold = context.hold(Hold.Reason.FOREIGN_DISK);
+    this.conflictFile = node.logDirectories().get(0).resolve(CONFLICT_FILE);
   }
 
   private String page() {
@@ -66,34 +69,52 @@ public final class LineageGuard {
         isCaughtUp ? State.CAUGHT_UP : State.RUNNING, directoryId, lineage);
   }
 
-  /** Returns once Kafka may start, and then keeps the lineage up to date. */
-  public void awaitSafeStart() throws InterruptedException {
-    long lastConflictNanos = System.nanoTime();
-    while (!lineage.isEmpty()) {
+  /** Returns once Kafka may start. */
+  public void awaitSafeStart() throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    if (Files.exists(conflictFile)) {
+      holdBack(Files.readAllLines(conflictFile, StandardCharsets.ISO_8859_1));
+    }
+    while (!lineage.isEmpty() && !hold.endIfOverridden()) {
       Controllers controllers = queryControllers();
       boolean hasMixedDisks =
           node.logDirectories().stream().anyMatch(each -> read(each).isForeignTo(lineage));
-      conflicts = hasMixedDisks ? List.of(node.pod()) : controllers.findConflicts(lineage);
+      List<String> conflicts =
+          hasMixedDisks ? List.of(node.pod()) : controllers.findConflicts(lineage);
       if (!conflicts.isEmpty()) {
-        lastConflictNanos = System.nanoTime();
-        log.printOnce(
-            node.pod() + " waits, because its disk is from another installation than a disk of "
-                + String.join(" and ", conflicts)
-                + ". See docs/damaged-disks.md#disks-of-two-installations.");
+        holdBack(conflicts);
       } else if (controllers.hasMajorityResponded()
-          || System.nanoTime() - lastConflictNanos > SILENCE_NANOS) {
+          || (!hold.isActive() && System.nanoTime() - startNanos > SILENCE_NANOS)) {
         break;
       }
       Thread.sleep(PAUSE_MILLIS);
       lineage = readOwn();
     }
-    conflicts = List.of();
+    SyncedFiles.deleteIfExists(conflictFile);
+    hold.end();
     isWaiting = false;
-    BackgroundTask.repeat(NAME, NEW_PAUSE_MILLIS, this::update);
   }
 
-  private long update() throws IOException {
-    if (!context.view().isCaughtUp()) {
+  private void holdBack(List<String> conflicts) throws IOException {
+    hold.begin(conflicts);
+    log.printOnce(
+        node.pod() + " waits, because its disk is from another installation than a disk of "
+            + String.join(" and ", conflicts)
+            + ". See docs/damaged-disks.md#disks-of-two-installations.");
+    if (!Files.exists(conflictFile)) {
+      try {
+        SyncedFiles.write(conflictFile, String.join("\n", conflicts) + "\n");
+      } catch (IOException e) {
+        log.printOnce("The conflict is known only until the next restart: " + e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Keeps the lineage up to date once Kafka runs, and returns the milliseconds until the next run.
+   */
+  public long update() throws IOException {
+    if (isWaiting || !context.view().isCaughtUp()) {
       return NEW_PAUSE_MILLIS;
     }
     Properties meta = new Properties();

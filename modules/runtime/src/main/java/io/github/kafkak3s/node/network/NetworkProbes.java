@@ -2,11 +2,11 @@ package io.github.kafkak3s.node.network;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.BackgroundTask;
 import io.github.kafkak3s.node.common.HostAndPort;
-import io.github.kafkak3s.node.common.KafkaGauges;
 import io.github.kafkak3s.node.common.Reports;
+import io.github.kafkak3s.node.internals.KafkaGauges;
 import io.github.kafkak3s.node.network.LinkProbe.State;
+import io.github.kafkak3s.node.tasks.BackgroundTask;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * {@code network.<state>.<host>=<consecutive rounds with that state>}.
  */
 public final class NetworkProbes {
-  private static final long PAUSE_MILLIS = 10_000;
+  public static final long PAUSE_MILLIS = 10_000;
 
   /** Allows for two lost SYN packets. */
   private static final int TIMEOUT_MILLIS = 4_000;
@@ -32,10 +32,8 @@ public final class NetworkProbes {
     this.probe = probe;
   }
 
-  public static void start(AgentContext context) {
-    if (AgentPort.number().isEmpty()) {
-      return;
-    }
+  /** Adds the results to the reports, and returns the task. The agents must have a port. */
+  public static BackgroundTask createTask(AgentContext context) {
     NetworkProbes probes =
         new NetworkProbes(new LinkProbe(AgentPort.number().getAsInt(), TIMEOUT_MILLIS));
     Reports reports = context.reports();
@@ -44,14 +42,14 @@ public final class NetworkProbes {
     reports.addGauge("unreachable_peers", probes::countUnreachablePeers);
     reports.addGauge(
         "under_min_isr_partitions", () -> KafkaGauges.partitionsUnderMinIsr().orElse(null));
-    BackgroundTask.repeat("network-probes", PAUSE_MILLIS, () -> {
+    return () -> {
       Map<String, List<Integer>> ports = context.addresses().stream()
           .collect(Collectors.groupingBy(
               HostAndPort::host, Collectors.mapping(HostAndPort::port, Collectors.toList())));
       ports.remove(context.node().host());
       probes.measure(ports);
       return PAUSE_MILLIS;
-    });
+    };
   }
 
   void measure(Map<String, List<Integer>> portsByHost) {

@@ -11,14 +11,14 @@ import java.nio.file.Path;
  * it formats any disk of a broker, and the broker does not start while it exists. An administrator
  * may delete it, so its absence proves nothing. Its name is a stored format.
  */
-public final class NewDiskMarker {
+final class NewDiskMarker {
   private final Path file;
 
-  public NewDiskMarker(NodeProperties node) {
+  NewDiskMarker(NodeProperties node) {
     this.file = node.logDirectories().get(0).resolve("new-disk");
   }
 
-  public boolean blocksStart() {
+  boolean blocksStart() {
     return Files.exists(file);
   }
 

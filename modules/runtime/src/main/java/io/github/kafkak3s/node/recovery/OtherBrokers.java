@@ -1,67 +1,59 @@
 package io.github.kafkak3s.node.recovery;
 
+import io.github.kafkak3s.node.common.AgentPort;
 import io.github.kafkak3s.node.common.HostAndPort;
-import io.github.kafkak3s.node.election.LeadershipRule;
-import io.github.kafkak3s.node.election.ReplicaLog;
-import java.util.ArrayList;
+import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.election.PeerLogs;
+import io.github.kafkak3s.node.internals.LocalBroker;
+import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The other brokers in one round of the {@link ShortLogGuard}. Each is queried at most once. */
+/** Queries the registered brokers and their agents. */
 final class OtherBrokers {
 
   private static final int CONNECT_MILLIS = 2_000;
 
-  private final LocalBroker local;
-  private final Map<Integer, LogEnds> pages = new HashMap<>();
-  private final Map<Integer, Boolean> running = new HashMap<>();
+  private final NodeProperties node;
 
-  OtherBrokers(LocalBroker local) {
-    this.local = local;
+  OtherBrokers(NodeProperties node) {
+    this.node = node;
   }
 
-  /** Compares a replica with its running leader, or else with all other replicas. */
-  LeadershipRule compare(LocalReplica replica) {
-    List<Integer> brokers = runningLeaderOf(replica).map(List::of).orElseGet(replica::brokers);
-    List<ReplicaLog> logs = new ArrayList<>();
+  Map<Integer, PeerLogs> query(Collection<Integer> brokers) {
+    Map<Integer, PeerLogs> peers = new HashMap<>();
     for (int broker : brokers) {
-      if (broker != replica.log().broker()) {
-        pageOf(broker).logOf(replica).ifPresent(logs::add);
-      }
+      String page = addressOf(broker).map(OtherBrokers::fetchPage).orElse("");
+      peers.put(broker, LogEndsPage.parse(broker, isRunning(broker), page));
     }
-    return new LeadershipRule(replica.log(), logs, brokers);
+    return peers;
   }
 
-  Optional<Integer> runningLeaderOf(LocalReplica replica) {
-    return replica.otherLeader().filter(this::isRunning);
+  private static String fetchPage(String address) {
+    try {
+      return AgentPort.fetch(HostAndPort.host(address), LogEndsPage.NAME).orElse("");
+    } catch (IOException e) {
+      return "";
+    }
   }
 
-  boolean isInPhase(int broker, LogEnds.Phase phase) {
-    return pageOf(broker).phase() == phase;
-  }
-
-  private LogEnds pageOf(int broker) {
-    return pages.computeIfAbsent(
-        broker,
-        id ->
-            local.addressOf(id).map(address -> LogEnds.fetch(id, address)).orElse(LogEnds.ABSENT));
+  Optional<String> findRunningAddress() {
+    return LocalBroker.unfencedBrokers().stream()
+        .filter(this::isRunning)
+        .findFirst()
+        .flatMap(this::addressOf);
   }
 
   /** Also tries the port, because a broker stays unfenced for some seconds after it has failed. */
-  boolean isRunning(int broker) {
-    return running.computeIfAbsent(
-        broker,
-        id -> local.unfencedBrokers().contains(id)
-            && local.addressOf(id).filter(OtherBrokers::isOpen).isPresent());
+  private boolean isRunning(int broker) {
+    return LocalBroker.unfencedBrokers().contains(broker)
+        && addressOf(broker).filter(OtherBrokers::isOpen).isPresent();
   }
 
-  Optional<String> anyRunningAddress() {
-    return local.unfencedBrokers().stream()
-        .filter(this::isRunning)
-        .findFirst()
-        .flatMap(local::addressOf);
+  private Optional<String> addressOf(int broker) {
+    return LocalBroker.addressOf(broker, node.brokerListener());
   }
 
   private static boolean isOpen(String address) {

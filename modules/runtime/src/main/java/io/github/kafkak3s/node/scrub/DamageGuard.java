@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node.scrub;
 
+import io.github.kafkak3s.node.common.Hold;
 import io.github.kafkak3s.node.common.LogFiles;
 import io.github.kafkak3s.node.common.OffsetCheckpoint;
 import java.io.IOException;
@@ -20,6 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class DamageGuard {
 
+  private static final long OVERRIDE_POLL_MILLIS = 500;
+
+  private final Hold hold;
   private final List<Path> logDirectories;
   private final DamagedReplicas damaged;
   private final MetadataFiles metadata;
@@ -27,7 +31,8 @@ public final class DamageGuard {
   /** The directories of the replicas that block the start, by the name of their partition. */
   private final Map<String, Path> blocking = new ConcurrentHashMap<>();
 
-  DamageGuard(List<Path> logDirectories, DamagedReplicas damaged) {
+  DamageGuard(List<Path> logDirectories, DamagedReplicas damaged, Hold hold) {
+    this.hold = hold;
     this.logDirectories = List.copyOf(new LinkedHashSet<>(logDirectories));
     this.damaged = damaged;
     this.metadata = new MetadataFiles(logDirectories.get(0));
@@ -47,7 +52,7 @@ public final class DamageGuard {
    * every broker. If a topic syncs each append, Kafka skips the sync after a roll, which adds the
    * last entry. Rebuilding changes no record.
    */
-  public synchronized void ensureIntactTimeIndexes() throws InterruptedException {
+  public synchronized void ensureIntactTimeIndexes() throws IOException, InterruptedException {
     OffsetCheckpoint.RECOVERY_POINT.read(logDirectories).forEach((replica, recoveryPoint) -> {
       try {
         findDamagedIndexes(replica, recoveryPoint)
@@ -97,10 +102,15 @@ public final class DamageGuard {
         "Kafka waits until " + replica.getFileName() + " is repaired. Run mvn kafka-k3s:status.");
   }
 
-  private void awaitRepairs() throws InterruptedException {
+  private void awaitRepairs() throws IOException, InterruptedException {
     while (!blocking.isEmpty()) {
-      wait();
+      hold.begin();
+      wait(OVERRIDE_POLL_MILLIS);
+      if (hold.endIfOverridden()) {
+        blocking.clear();
+      }
     }
+    hold.end();
   }
 
   boolean isBlockedBy(String partition) {
@@ -110,6 +120,10 @@ public final class DamageGuard {
   /** Repairs a replica that blocks the start. The damaged files derive from others on this disk. */
   synchronized void repair(String partition) throws IOException, InterruptedException {
     Path replica = blocking.get(partition);
+    if (replica == null) {
+      throw new CommandException(
+          "Kafka no longer waits for " + partition + ". Repeat the command.");
+    }
     if (replica.equals(metadata.directory())) {
       metadata.discardNewestSnapshot();
     } else {
@@ -121,11 +135,5 @@ public final class DamageGuard {
     damaged.remove(replica);
     blocking.remove(partition);
     notifyAll();
-  }
-
-  void report(Map<String, Long> values) {
-    if (!blocking.isEmpty()) {
-      values.put("hold.DAMAGE", 1L);
-    }
   }
 }

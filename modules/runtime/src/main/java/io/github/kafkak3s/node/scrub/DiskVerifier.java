@@ -2,7 +2,8 @@ package io.github.kafkak3s.node.scrub;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.LogFiles;
-import io.github.kafkak3s.node.common.PartitionLog;
+import io.github.kafkak3s.node.internals.KafkaGauges;
+import io.github.kafkak3s.node.internals.PartitionLog;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,12 +30,19 @@ final class DiskVerifier {
   /** Returns whether Kafka has recovered its logs. Until then, a torn write looks like damage. */
   boolean isKafkaRunning() {
     return context.node().isBroker()
-        ? !context.view().brokers().isEmpty()
+        ? context.view().isBrokerRunning()
         : context.view().isCaughtUp();
   }
 
+  /** Fails if a disk is offline, because Kafka no longer lists the logs of that disk. */
+  void requireAllDisksOnline() throws IOException {
+    if (context.node().isBroker() && !KafkaGauges.offlineLogDirectories().equals(Optional.of(0L))) {
+      throw new IOException("A log directory is offline, so its replicas cannot be verified");
+    }
+  }
+
   /** Returns the broker's logs by the name of their partition. */
-  static NavigableMap<String, PartitionLog> logs() throws ReflectiveOperationException {
+  static NavigableMap<String, PartitionLog> logs() {
     NavigableMap<String, PartitionLog> logs = new TreeMap<>();
     for (PartitionLog log : PartitionLog.current()) {
       logs.put(log.id().toString(), log);
@@ -43,8 +51,7 @@ final class DiskVerifier {
   }
 
   /** Verifies the partitions with the selected names at full speed, and returns their number. */
-  int verifyNow(Predicate<String> selection)
-      throws IOException, InterruptedException, ReflectiveOperationException {
+  int verifyNow(Predicate<String> selection) throws IOException, InterruptedException {
     int count = 0;
     if (selection.test(LogFiles.METADATA_PARTITION)) {
       verifyMetadata(Pace.unlimited());
@@ -60,7 +67,7 @@ final class DiskVerifier {
   }
 
   /** Verifies the replicas that were damaged before the start, because recovery can heal them. */
-  void verifyKnownDamage() throws IOException, InterruptedException, ReflectiveOperationException {
+  void verifyKnownDamage() throws IOException, InterruptedException {
     damaged.load(metadata.directory());
     for (PartitionLog log : PartitionLog.current()) {
       damaged.load(log.directory());
@@ -79,7 +86,7 @@ final class DiskVerifier {
 
   /** See {@link LogVerifier#findDamage} for the parameters. */
   void verify(PartitionLog log, long fromOffset, Pace pace, LongConsumer progress)
-      throws IOException, InterruptedException, ReflectiveOperationException {
+      throws IOException, InterruptedException {
     if (!log.isCurrent()) {
       return;
     }

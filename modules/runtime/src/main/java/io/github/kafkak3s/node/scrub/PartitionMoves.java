@@ -5,6 +5,7 @@ import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.common.PartitionState;
 import io.github.kafkak3s.node.election.Assignments;
 import io.github.kafkak3s.program.admin.Connection;
+import io.github.kafkak3s.program.placement.DiskUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,13 +57,17 @@ final class PartitionMoves implements AutoCloseable {
         .findFirst();
   }
 
+  private PartitionState existingState() throws IOException {
+    return findState()
+        .orElseThrow(() -> new CommandException(
+            "There is no partition " + name + ". A partition is named like orders-0."));
+  }
+
   /**
    * Returns the partition's state, and fails unless it has a leader and all replicas are running.
    */
   PartitionState state() throws IOException {
-    PartitionState state = findState()
-        .orElseThrow(() -> new CommandException(
-            "There is no partition " + name + ". A partition is named like orders-0."));
+    PartitionState state = existingState();
     if (state.isOffline() || !state.onlineReplicas().containsAll(state.replicas())) {
       throw new CommandException(
           "A replica of " + name + " is offline. Start its broker, and repeat the command.");
@@ -90,17 +95,37 @@ final class PartitionMoves implements AutoCloseable {
     }
   }
 
+  /** Fails unless each broker has room for a second replica. Kafka deletes the first one later. */
+  void requireRoomOn(Set<Integer> brokers)
+      throws IOException, ExecutionException, InterruptedException {
+    PartitionState state = state();
+    DiskUsage disks = DiskUsage.read(admin, state.replicas(), PartitionMoves::roomForCopy);
+    long bytes = disks.partitionBytes(state.id());
+    for (int id : brokers) {
+      if (disks.usableBytes(id) < bytes) {
+        throw new CommandException("Nothing was changed, because a new replica of " + name
+            + " needs " + ((bytes >> 20) + 1) + " MiB, and broker " + id + " has room for only "
+            + (disks.usableBytes(id) >> 20)
+            + " MiB. Free some space on its disks, or replace the disk (docs/replace-a-disk.md).");
+      }
+    }
+  }
+
+  /** Keeps the kubelet's reserve, but allows a small copy on a disk that is already within it. */
+  private static long roomForCopy(long freeBytes, long totalBytes) {
+    return Math.max(DiskUsage.bytesAboveReserve(freeBytes, totalBytes), freeBytes / 10);
+  }
+
   /** Returns the partition's replicas once its ongoing move, if any, is complete. */
   List<Integer> target() throws IOException, ExecutionException, InterruptedException {
     return new Assignments(admin).targetOf(state());
   }
 
   /**
-   * Makes the source the leader, replaces one damaged replica at a time, and ends with the target.
-   * The source stays the preferred leader until then, so that Kafka does not move the leadership
-   * back.
+   * Makes the source the leader, replaces the damaged replica, and ends with the target. The source
+   * stays the preferred leader until then, so that Kafka does not move the leadership back.
    */
-  void copyAgain(List<Integer> target, Set<Integer> damaged, int source)
+  void copyAgain(List<Integer> target, int damaged, int source)
       throws IOException, ExecutionException, InterruptedException {
     List<Integer> replicas = without(state().replicas(), source);
     replicas.add(0, source);
@@ -112,41 +137,48 @@ final class PartitionMoves implements AutoCloseable {
           .get();
       return state.leader() == source;
     });
-    for (int id : damaged) {
-      List<Integer> others = without(replicas, id);
-      // A replica that was stuck at the damage catches up first, so that writes continue.
-      awaitInSync(others, source);
-      assign(others);
-      await(
-          "broker " + id + " to delete its replica",
-          STEP_TIMEOUT,
-          state -> !hasReplica(id, state.id()));
-      assign(replicas);
-      await("the new replica", STEP_TIMEOUT, state -> hasReplica(id, state.id()));
-      awaitInSync(replicas, source);
-    }
+    List<Integer> others = without(replicas, damaged);
+    // A replica that was stuck at the damage catches up first, so that writes continue.
+    await("the other replicas to be in sync", COPY_TIMEOUT, state -> {
+      if (state().leader() != source || !state.replicas().equals(replicas)) {
+        throw new CommandException("The leader or the replicas of " + name + " have changed.");
+      }
+      return others.stream().allMatch(state::isInSync);
+    });
+    assign(others);
+    await("the deletion of the replica", STEP_TIMEOUT, state -> !hasReplica(damaged, state.id()));
+    assign(replicas);
+    await("the new replica", STEP_TIMEOUT, state -> hasReplica(damaged, state.id()));
+    await("the new replica to be in sync", COPY_TIMEOUT, state -> {
+      if (!Set.copyOf(state.replicas()).equals(Set.copyOf(replicas))) {
+        throw new CommandException("The replicas of " + name + " have changed.");
+      }
+      return state.isInSync(damaged);
+    });
     assign(target);
   }
 
-  /** Assigns the replicas, unless the topic has been recreated or has moved to another broker. */
-  void restore(String topicId, List<Integer> replicas)
+  /**
+   * Gives the partition its replicas back, unless the topic has been recreated or the partition has
+   * moved to another broker.
+   *
+   * @return whether nothing remains to be done, which includes the copy to the given broker
+   */
+  boolean restore(String topicId, List<Integer> replicas, int repaired)
       throws IOException, ExecutionException, InterruptedException {
-    Optional<PartitionState> state =
+    Optional<PartitionState> found =
         findState().filter(each -> each.uniqueId().topicId().toString().equals(topicId));
-    if (state.isPresent() && replicas.containsAll(state.get().replicas())) {
-      assign(state.get().id(), replicas);
+    if (found.isEmpty() || !replicas.containsAll(found.get().replicas())) {
+      return true;
     }
-  }
-
-  private void awaitInSync(List<Integer> replicas, int source)
-      throws IOException, ExecutionException, InterruptedException {
-    await("the replicas to be in sync", COPY_TIMEOUT, state -> {
-      if (state.leader() != source || !state.replicas().containsAll(replicas)) {
-        throw new CommandException("The leader or the replicas of " + name
-            + " have changed during the repair. Repeat the command.");
-      }
-      return replicas.stream().allMatch(state::isInSync);
-    });
+    PartitionState state = found.get();
+    boolean isAssigned = state.replicas().equals(replicas);
+    if (isAssigned && replicas.contains(repaired) && !state.isInSync(repaired)) {
+      return false;
+    }
+    // Also assign the present replicas, because the metadata may not show a removal yet.
+    assign(state.id(), replicas);
+    return isAssigned;
   }
 
   private boolean hasReplica(int id, TopicPartition partition)
@@ -157,7 +189,7 @@ final class PartitionMoves implements AutoCloseable {
 
   private void assign(List<Integer> replicas)
       throws IOException, ExecutionException, InterruptedException {
-    assign(state().id(), replicas);
+    assign(existingState().id(), replicas);
     await("the reassignment", STEP_TIMEOUT, state -> state.replicas().equals(replicas));
   }
 
@@ -173,10 +205,10 @@ final class PartitionMoves implements AutoCloseable {
   private void await(String event, Duration timeout, Condition condition)
       throws IOException, ExecutionException, InterruptedException {
     long start = System.nanoTime();
-    while (!condition.holdsFor(state())) {
+    while (!condition.holdsFor(existingState())) {
       if (System.nanoTime() - start > timeout.toNanos()) {
-        throw new CommandException("The repair of " + name + " timed out while waiting for " + event
-            + ". Repeat the command.");
+        throw new CommandException(
+            "The repair of " + name + " timed out while waiting for " + event + ".");
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -27,8 +27,6 @@ import java.util.stream.Collectors;
  */
 final class ReplicaCommands {
 
-  static final long PAUSE_MILLIS = 1_000;
-
   static final String SCRIPT = String.join(
       "\n",
       "set -e",
@@ -53,26 +51,25 @@ final class ReplicaCommands {
       "");
 
   private final AgentContext context;
-  private final Verifications verifications;
+  private final PeerRequests requests;
   private final ReplicaRepair repair;
   private final DamageGuard guard;
   private boolean hasScript;
 
   ReplicaCommands(
-      AgentContext context, Verifications verifications, ReplicaRepair repair, DamageGuard guard) {
+      AgentContext context, PeerRequests requests, ReplicaRepair repair, DamageGuard guard) {
     this.context = context;
-    this.verifications = verifications;
+    this.requests = requests;
     this.repair = repair;
     this.guard = guard;
   }
 
-  /** Carries out the pending commands, and returns the milliseconds until the next run. */
-  long run() throws IOException, InterruptedException {
+  /** Carries out the pending commands. */
+  void run() throws IOException, InterruptedException {
     if (!hasScript) {
       SyncedFiles.write(context.directory().resolve("replicas"), SCRIPT);
       hasScript = true;
     }
-    repair.restoreAssignment();
     try (DirectoryStream<Path> calls =
         Files.newDirectoryStream(context.directory(), "replicas.*")) {
       for (Path call : calls) {
@@ -81,7 +78,6 @@ final class ReplicaCommands {
         }
       }
     }
-    return PAUSE_MILLIS;
   }
 
   private void answer(Path call) throws IOException, InterruptedException {
@@ -95,7 +91,7 @@ final class ReplicaCommands {
       exitCode = 0;
     } catch (CommandException e) {
       output = e.getMessage();
-    } catch (IOException | ExecutionException | ReflectiveOperationException | RuntimeException e) {
+    } catch (IOException | ExecutionException | RuntimeException e) {
       output = "The command has failed, and can be repeated: " + Log.messageWithCauses(e);
     }
     System.out.println(output);
@@ -104,7 +100,7 @@ final class ReplicaCommands {
   }
 
   private String execute(List<String> words)
-      throws IOException, ExecutionException, InterruptedException, ReflectiveOperationException {
+      throws IOException, ExecutionException, InterruptedException {
     if (words.get(0).equals("verify") && words.size() <= 2) {
       return verify(words.stream().skip(1).findFirst());
     }
@@ -132,7 +128,7 @@ final class ReplicaCommands {
     if (running.isEmpty()) {
       throw CommandException.noRunningBroker(context.node().pod());
     }
-    Map<String, Verifications.Result> results = verifications.request(partition, running);
+    Map<String, PeerRequests.Result> results = requests.verify(partition, running);
     List<String> lines = new ArrayList<>();
     for (String host : hosts) {
       String result = results.containsKey(host)
@@ -140,10 +136,10 @@ final class ReplicaCommands {
           : "skipped, because it is not running";
       lines.add(NodeProperties.podOf(host) + ": " + result);
     }
-    boolean isIntact = results.values().stream()
-            .anyMatch(each -> each.state == Verifications.State.VERIFIED)
-        && results.values().stream()
-            .allMatch(each -> each.state != Verifications.State.FAILED && each.damage.isEmpty());
+    boolean isIntact =
+        results.values().stream().anyMatch(each -> each.state == PeerRequests.State.VERIFIED)
+            && results.values().stream()
+                .allMatch(each -> each.state != PeerRequests.State.FAILED && each.damage.isEmpty());
     if (!isIntact) {
       throw new CommandException(String.join("\n", lines));
     }
@@ -154,7 +150,7 @@ final class ReplicaCommands {
     return addresses.stream().map(HostAndPort::host).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static String describe(Verifications.Result result) {
+  private static String describe(PeerRequests.Result result) {
     if (!result.damage.isEmpty()) {
       return "damaged. Run mvn kafka-k3s:status for the partitions and their repair";
     }

@@ -2,8 +2,8 @@ package io.github.kafkak3s.node.scrub;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.OffsetCheckpoint;
-import io.github.kafkak3s.node.common.PartitionLog;
 import io.github.kafkak3s.node.election.ReplicaReader;
+import io.github.kafkak3s.node.internals.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +33,7 @@ final class ReplicaGaps implements LogVerifier.Gaps, AutoCloseable {
    * @param known the replica's earlier damage. A gap there remains damage, even if the last replica
    *     that had its records is gone.
    */
-  ReplicaGaps(AgentContext context, PartitionLog log, Optional<Damage> known)
-      throws ReflectiveOperationException {
+  ReplicaGaps(AgentContext context, PartitionLog log, Optional<Damage> known) {
     this.partition = log.id();
     this.directory = log.directory();
     this.isCompacted = log.isCompacted();

@@ -3,13 +3,10 @@ package io.github.kafkak3s.node.scrub;
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.LogFiles;
+import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.common.PartitionState;
 import io.github.kafkak3s.node.election.ReplicaReader;
-import io.github.kafkak3s.program.SyncedFiles;
-import io.github.kafkak3s.program.admin.Log;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,38 +15,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Copies the damaged replicas of a partition again, from a replica that has just been verified.
- *
- * <p>The file {@value #FILE_NAME} in the first log directory has the partition's assignment during
- * the repair, so that a failure or a restart does not leave it with fewer replicas. The file is a
- * stored format. One thread at a time repairs, and any thread may report.
+ * Has the damaged replicas of a partition copied again, from a replica that has just been verified.
+ * Each damaged broker carries out its own {@link ReplicaReplacement}, so an interruption of this
+ * class leaves nothing to undo. One thread at a time repairs, and any thread may report.
  */
 final class ReplicaRepair {
 
-  private static final String FILE_NAME = "assignment-before-repair";
-  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
-  private static final Pattern SAVED =
-      Pattern.compile("(\\S+) (\\S+) ([0-9]{1,9}(?:,[0-9]{1,9})*)");
-
   private final AgentContext context;
-  private final Verifications verifications;
-  private final Path file;
-  private final Log log = new Log(System.out);
+  private final PeerRequests requests;
   private volatile Optional<String> current = Optional.empty();
-  private long nextRestoreNanos = System.nanoTime();
 
-  ReplicaRepair(AgentContext context, Verifications verifications) {
+  ReplicaRepair(AgentContext context, PeerRequests requests) {
     this.context = context;
-    this.verifications = verifications;
-    this.file = context.node().logDirectories().get(0).resolve(FILE_NAME);
+    this.requests = requests;
   }
 
   void report(Map<String, Long> values) {
@@ -57,15 +38,9 @@ final class ReplicaRepair {
   }
 
   /** Repairs the partition with the given name, and returns a message for the administrator. */
-  String repair(String name)
-      throws IOException, ExecutionException, InterruptedException, ReflectiveOperationException {
-    if (context.view().brokers().isEmpty()) {
+  String repair(String name) throws IOException, ExecutionException, InterruptedException {
+    if (!context.view().isBrokerRunning()) {
       throw CommandException.noRunningBroker(context.node().pod());
-    }
-    if (Files.exists(file)) {
-      throw new CommandException(
-          "An interrupted repair is still restoring its replicas. See the log of "
-              + context.node().pod() + ".");
     }
     current = Optional.of(name);
     try (PartitionMoves moves = new PartitionMoves(context.node(), name)) {
@@ -77,11 +52,10 @@ final class ReplicaRepair {
       }
       if (!rebuildOnlyTimeIndex(partition, damaged)) {
         int source = chooseSource(moves.state(), damaged, moves.isCompacted());
-        List<Integer> target = moves.target();
-        String replicas = target.stream().map(String::valueOf).collect(Collectors.joining(","));
-        SyncedFiles.write(file, name + " " + partition.uniqueId().topicId() + " " + replicas);
-        moves.copyAgain(target, damaged.keySet(), source);
-        SyncedFiles.deleteIfExists(file);
+        moves.requireRoomOn(damaged.keySet());
+        for (int broker : damaged.keySet()) {
+          replace(broker, name, source);
+        }
       }
       if (!verify(moves.state()).isEmpty()) {
         throw new CommandException(
@@ -94,18 +68,29 @@ final class ReplicaRepair {
     }
   }
 
+  private void replace(int broker, String name, int source)
+      throws CommandException, InterruptedException {
+    String host = HostAndPort.host(context.brokers().get(broker));
+    if (!requests.replace(host, name, source)) {
+      throw new CommandException(
+          NodeProperties.podOf(host)
+              + " has not finished copying its replica of " + name
+              + ". If it has removed the replica, it gets it back by itself. See its log, and repeat the command when all pods are ready and up to date.");
+    }
+  }
+
   /** Verifies every replica, and returns the damage by broker id. */
   private Map<Integer, Damage> verify(PartitionState partition)
       throws CommandException, InterruptedException {
     Map<Integer, String> hosts = new TreeMap<>(context.brokers());
     hosts.keySet().retainAll(partition.replicas());
     hosts.replaceAll((id, address) -> HostAndPort.host(address));
-    Map<String, Verifications.Result> results =
-        verifications.request(Optional.of(partition.id().toString()), hosts.values());
+    Map<String, PeerRequests.Result> results =
+        requests.verify(Optional.of(partition.id().toString()), hosts.values());
     Map<Integer, Damage> damaged = new TreeMap<>();
     for (int broker : partition.replicas()) {
-      Verifications.Result result = results.get(hosts.getOrDefault(broker, ""));
-      if (result == null || result.state != Verifications.State.VERIFIED) {
+      PeerRequests.Result result = results.get(hosts.getOrDefault(broker, ""));
+      if (result == null || result.state != PeerRequests.State.VERIFIED) {
         throw new CommandException("Broker " + broker + " has not verified its replica of "
             + partition.id() + ". See its log, and repeat the command.");
       }
@@ -116,7 +101,7 @@ final class ReplicaRepair {
 
   /** A time index derives from its segment, so even the only replica can be repaired. */
   private boolean rebuildOnlyTimeIndex(PartitionState partition, Map<Integer, Damage> damaged)
-      throws IOException, ReflectiveOperationException {
+      throws IOException {
     Damage own = damaged.get(context.node().nodeId());
     if (damaged.size() < partition.replicas().size()
         || own == null
@@ -162,32 +147,6 @@ final class ReplicaRepair {
         }
       }
       return true;
-    }
-  }
-
-  /**
-   * Gives the partition of an interrupted repair its replicas back, unless it has been moved since.
-   */
-  void restoreAssignment() throws InterruptedException {
-    if (context.view().brokers().isEmpty()
-        || System.nanoTime() - nextRestoreNanos < 0
-        || !Files.exists(file)) {
-      return;
-    }
-    try {
-      Matcher saved = SAVED.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-      if (saved.matches()) {
-        List<Integer> replicas =
-            Stream.of(saved.group(3).split(",")).map(Integer::valueOf).collect(Collectors.toList());
-        try (PartitionMoves moves = new PartitionMoves(context.node(), saved.group(1))) {
-          moves.restore(saved.group(2), replicas);
-        }
-      }
-      SyncedFiles.deleteIfExists(file);
-    } catch (IOException | ExecutionException | RuntimeException e) {
-      log.printOnce(
-          "Restoring the replicas after an interrupted repair has failed, and is retried: " + e);
-      nextRestoreNanos = System.nanoTime() + RETRY_NANOS;
     }
   }
 }

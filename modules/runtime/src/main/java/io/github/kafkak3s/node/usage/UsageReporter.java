@@ -2,20 +2,22 @@ package io.github.kafkak3s.node.usage;
 
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;
-import io.github.kafkak3s.node.common.KafkaGauges;
 import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.common.Reports;
-import io.github.kafkak3s.node.recovery.NewDiskMarker;
+import io.github.kafkak3s.node.internals.KafkaGauges;
+import io.github.kafkak3s.node.internals.KafkaInternalsException;
+import io.github.kafkak3s.node.internals.PartitionLog;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -52,24 +54,32 @@ public final class UsageReporter {
     values.put("heap.total", Runtime.getRuntime().maxMemory());
     heapAfterLastCollection().ifPresent(bytes -> values.put("heap.used", bytes));
     putFullestDisk(values);
-    if (new NewDiskMarker(node).blocksStart()) {
-      values.put("newDisk.waiting", 1L);
-    }
     KafkaGauges.connectionsByListener()
         .forEach((listener, count) -> values.put("connections.listener." + listener, count));
     putLargest(
         values,
         "connections.address.",
         TcpConnections.countByAddress(Path.of("/proc/net"), node.listenerPorts()));
-    KafkaGauges.producerIds().ifPresent(count -> values.put("producerIds", count));
-    if (values.getOrDefault("producerIds", 0L) >= MIN_PRODUCER_IDS_FOR_TOPICS) {
-      putLargest(values, "producerIds.topic.", KafkaGauges.producerIdsByTopic());
+    try {
+      putProducerIds(values);
+    } catch (KafkaInternalsException e) {
+      // The report must survive a change of Kafka's internals, because it lists the failing tasks.
     }
     reports.putUsage(values);
     latest = values;
     return values.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining("\n"));
+  }
+
+  private static void putProducerIds(Map<String, Long> values) {
+    KafkaGauges.producerIds().ifPresent(count -> values.put("producerIds", count));
+    if (values.getOrDefault("producerIds", 0L) >= MIN_PRODUCER_IDS_FOR_TOPICS) {
+      Map<String, Long> counts = new HashMap<>();
+      PartitionLog.byTopic()
+          .forEach((topic, logs) -> counts.put(topic, PartitionLog.countProducerIds(logs)));
+      putLargest(values, "producerIds.topic.", counts);
+    }
   }
 
   /** Returns a page for another agent, or the metrics for any other name. */
@@ -83,8 +93,7 @@ public final class UsageReporter {
     reports.putUsage(current);
     StringBuilder gauges = new StringBuilder();
     reports.forEachGauge((name, value) -> gauges.append(gauge(name, value)));
-    reports.forEachPartitionGauge(
-        (name, partitions) -> gauges.append(partitionGauge(name, partitions)));
+    reports.forEachLabeledGauge((name, series) -> gauges.append(labeledGauge(name, series)));
     return gauges
         + gauge("heap_used_bytes", latest.get("heap.used"))
         + gauge("heap_size_bytes", latest.get("heap.total"))
@@ -96,10 +105,9 @@ public final class UsageReporter {
             "producer_id_expiration_seconds", current.get("producerIds.expirationMillis"));
   }
 
-  private static String partitionGauge(String name, Set<String> partitions) {
+  private static String labeledGauge(String name, List<String> series) {
     StringBuilder text = new StringBuilder("# TYPE kafka_node_" + name + " gauge\n");
-    partitions.forEach(
-        each -> text.append("kafka_node_" + name + "{partition=\"" + each + "\"} 1\n"));
+    series.forEach(labels -> text.append("kafka_node_" + name + "{" + labels + "} 1\n"));
     return text.toString();
   }
 

@@ -80,15 +80,20 @@ public final class DiskUsage {
   /**
    * Returns the free bytes beyond 10% of the disk, below which the kubelet starts to evict pods.
    */
-  static long bytesAboveReserve(long freeBytes, long totalBytes) {
+  public static long bytesAboveReserve(long freeBytes, long totalBytes) {
     return Math.max(0, freeBytes - totalBytes / 10);
   }
 
-  long usableBytes(int broker) {
+  public long usableBytes(int broker) {
     return room.getOrDefault(broker, 0L);
   }
 
   long partitionBytes(Partition partition) {
-    return sizes.getOrDefault(partition.id(), 0L);
+    return partitionBytes(partition.id());
+  }
+
+  /** Returns the size of the largest replica. */
+  public long partitionBytes(TopicPartition partition) {
+    return sizes.getOrDefault(partition, 0L);
   }
 }

@@ -94,7 +94,10 @@ final class Reassignments {
       boolean isReverted = adding.size() == running.removingReplicas().size()
           && underfilled.containsAll(running.removingReplicas())
           && Collections.disjoint(adding, underfilled);
-      if (isReverted || adding.stream().anyMatch(mustNotReceive)) {
+      // Such a copy may be a repair. The replica moves on afterwards, if its broker is draining.
+      boolean onlyAddsReplicas =
+          running.removingReplicas().isEmpty() && layout.runningBrokerIds().containsAll(adding);
+      if (isReverted || (!onlyAddsReplicas && adding.stream().anyMatch(mustNotReceive))) {
         admin
             .alterPartitionReassignments(Map.of(partition.id(), Optional.empty()))
             .all()

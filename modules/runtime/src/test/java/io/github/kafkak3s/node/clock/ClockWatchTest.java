@@ -30,9 +30,27 @@ class ClockWatchTest {
       cluster.run(SimulatedCluster.TICK);
       assertFalse(victim.runsKafka());
       cluster.run(ofMinutes(2));
-      assertEquals(1, victim.report().get("clock.held"));
+      assertTrue(victim.isHeld());
       victim.error = ZERO;
       assertRecovers(cluster, 1);
+    });
+  }
+
+  @Test
+  void overrideLastsUntilClocksHaveAgreed() {
+    simulate((cluster, victim) -> {
+      victim.error = ofDays(30);
+      cluster.run(ofMinutes(2));
+      victim.overrideHold();
+      cluster.run(ofMinutes(10));
+      assertTrue(victim.runsKafka());
+      assertEquals(1, cluster.stops());
+
+      cluster.nodes.forEach(node -> node.error = ofDays(30));
+      cluster.run(ofMinutes(1));
+      victim.error = ofDays(60);
+      cluster.run(SimulatedCluster.TICK);
+      assertFalse(victim.runsKafka());
     });
   }
 

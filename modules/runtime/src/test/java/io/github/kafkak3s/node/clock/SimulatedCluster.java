@@ -82,6 +82,15 @@ final class SimulatedCluster {
       return watch != null && !watch.isHeld();
     }
 
+    boolean isHeld() {
+      return watch != null && watch.isHeld();
+    }
+
+    void overrideHold() {
+      watch.override();
+      carryOut(ClockWatch.Action.START);
+    }
+
     Map<String, Long> report() {
       Map<String, Long> values = new TreeMap<>();
       watch.report(values);

@@ -3,10 +3,10 @@ package io.github.kafkak3s.node.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.node.election.RandomRun.Elector;
+import io.github.kafkak3s.node.election.ModelElector.Elector;
+import io.github.kafkak3s.node.election.ModelElector.Rule;
 import io.github.kafkak3s.node.election.RandomRun.Fault;
 import io.github.kafkak3s.node.election.RandomRun.Guard;
-import io.github.kafkak3s.node.election.RandomRun.Rule;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,17 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ElectionModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 
-  private static boolean productionRule(
-      RandomRun run, Candidates candidates, List<ReplicaLog> published) throws IOException {
-    return new ElectionRule(candidates, run.model.metadata.readFrom(run.metadataStart))
-        .findObstacle(published, Set.of(run.model.overrides))
-        .isEmpty();
-  }
-
   /** The rule of commit 4d4fc80c6, which takes the present state as proof of the past. */
   private static boolean earlierRule(
-      RandomRun run, Candidates candidates, List<ReplicaLog> published) throws IOException {
-    ReplicationModel model = run.model;
+      ReplicationModel model, Candidates candidates, List<ReplicaLog> published)
+      throws IOException {
     List<ModelBroker> running = model.runningReplicas();
     long reliable = running.stream()
         .filter(each -> model.syncs(each) && !each.isKnownToCatchUp)
@@ -64,7 +57,7 @@ class ElectionModelTest {
       if (!losses.isEmpty()) {
         return Optional.of("seed " + seed + ": " + losses);
       }
-      elections += run.electionsWithoutDisk;
+      elections += run.elector.electionsWithoutDisk;
     }
     assertTrue(minIsr == 1 || elections > RUNS / 100, "the rule has allowed only " + elections);
     return Optional.empty();
@@ -79,7 +72,7 @@ class ElectionModelTest {
             factor,
             minIsr,
             List.of(Fault.values()),
-            ElectionModelTest::productionRule,
+            ModelElector::productionRule,
             Guard.SHORT_LOGS));
   }
 
@@ -88,7 +81,7 @@ class ElectionModelTest {
   void losesNothingWithOneFault(Fault fault) throws IOException {
     assertEquals(
         Optional.empty(),
-        findLoss(3, 2, List.of(fault), ElectionModelTest::productionRule, Guard.SHORT_LOGS));
+        findLoss(3, 2, List.of(fault), ModelElector::productionRule, Guard.SHORT_LOGS));
   }
 
   /** The new leader reuses the offsets that an absent broker has deleted. */
@@ -97,8 +90,7 @@ class ElectionModelTest {
     List<Fault> faults = List.of(Fault.DELETED_RECORDS, Fault.MANUAL_ELECTION);
 
     assertEquals(
-        Optional.empty(),
-        findLoss(3, 1, faults, ElectionModelTest::productionRule, Guard.SHORT_LOGS));
+        Optional.empty(), findLoss(3, 1, faults, ModelElector::productionRule, Guard.SHORT_LOGS));
   }
 
   @ParameterizedTest
@@ -121,10 +113,10 @@ class ElectionModelTest {
   void findsLossIfOnlyNewDisksAreGuarded(Fault fault) throws IOException {
     Set<Elector> culprits = EnumSet.noneOf(Elector.class);
     for (int seed = 0; seed < 100_000 && culprits.size() < 2; seed++) {
-      culprits.addAll(new RandomRun(
-              3, 2, List.of(fault), ElectionModelTest::productionRule, Guard.NEW_DISKS, seed)
-          .findLosses()
-          .keySet());
+      culprits.addAll(
+          new RandomRun(3, 2, List.of(fault), ModelElector::productionRule, Guard.NEW_DISKS, seed)
+              .findLosses()
+              .keySet());
     }
     assertEquals(EnumSet.allOf(Elector.class), culprits);
   }

@@ -1,8 +1,10 @@
 package io.github.kafkak3s.node.election;
 
+import io.github.kafkak3s.node.evidence.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /** A broker of the {@link ReplicationModel}, with its replica of the model's partition. */
 final class ModelBroker {
@@ -17,6 +19,10 @@ final class ModelBroker {
   int start;
   int highWatermark;
   int syncedEnd;
+
+  /** The high watermark in the checkpoint file of a broker that is down. */
+  int checkpoint;
+
   boolean isRunning = true;
   boolean isFenced;
   boolean syncsByStaticConfig = true;
@@ -31,10 +37,19 @@ final class ModelBroker {
   /** Whether the disk may have lost synced records without a trace, and has not caught up since. */
   boolean hasUndetectableLoss;
 
-  /** Whether a checkpoint, a report's stamp or another replica shows a loss. */
-  boolean hasKnownLoss;
+  /** Whether the guard has put the replica on its list of lost records. */
+  boolean isListedAsLost;
 
-  int reportCount;
+  /** Whether the agent stamps its disk, which it did not before defaults version 13. */
+  boolean writesStamps = true;
+
+  long stamp;
+  long lastReportOffset;
+  ReplicaReport lastReport;
+
+  /** Whether the agent has stamped a report that the disk no longer has. */
+  private boolean lacksStamp;
+
   private ModelBroker image;
 
   /** Whether the agent of commit 4d4fc80c6 would have published that the broker is copying. */
@@ -60,36 +75,56 @@ final class ModelBroker {
     syncedEnd = Math.min(syncedEnd, end);
   }
 
-  /** Loses a part of the unsynced records. The stored high watermark may be outdated. */
+  /** Stops the broker. Its checkpoint may be outdated. */
+  void stop(Random random) {
+    if (isRunning) {
+      isRunning = false;
+      highWatermark = Math.max(start, highWatermark - random.nextInt(3));
+      checkpoint = highWatermark;
+    }
+  }
+
+  /** Stops the broker, which loses a part of its unsynced records. */
   void losePower(Random random) {
-    isRunning = false;
+    stop(random);
     int kept = Math.max(start, syncedEnd);
     truncateTo(kept + random.nextInt(log.size() - kept + 1));
     syncedEnd = log.size();
-    highWatermark = Math.max(start, highWatermark - random.nextInt(3));
   }
 
-  /** Cuts the log as Kafka's recovery does, and returns whether the checkpoint shows that. */
-  boolean shortenLog(Random random) {
-    int checkpoint = highWatermark;
+  /** Cuts the log as Kafka's recovery does. */
+  void shortenLog(Random random) {
     truncateTo(start + random.nextInt(log.size() - start + 1));
-    return log.size() < checkpoint;
+    hasUndetectableLoss = !showsLoss();
+  }
+
+  /** Returns whether the files of a broker that is down show that it has lost records. */
+  boolean showsLoss() {
+    return hasNewDiskMarker || isListedAsLost || lacksStamp || log.size() < checkpoint;
+  }
+
+  /** Does what the agent's {@code ReportStamps} does, and returns the report to send. */
+  ReplicaReport stampDisk(ReplicaReport report, long offset) {
+    lastReportOffset = offset;
+    lastReport = writesStamps ? report.withStamps(Set.of(0)) : report;
+    stamp = writesStamps ? offset : stamp;
+    lacksStamp = false;
+    return lastReport;
   }
 
   void saveImage() {
     image = new ModelBroker(id, staticMinIsr);
     image.copyDiskFrom(this);
-    image.reportCount = reportCount;
   }
 
   boolean hasImage() {
     return image != null;
   }
 
-  /** Returns to the saved image, and returns whether the stamp of the last report shows that. */
-  boolean restoreImage() {
+  void restoreImage() {
     copyDiskFrom(image);
-    return image.reportCount < reportCount;
+    lacksStamp = writesStamps && stamp < lastReportOffset;
+    hasUndetectableLoss = !showsLoss();
   }
 
   private void copyDiskFrom(ModelBroker other) {
@@ -97,12 +132,14 @@ final class ModelBroker {
     log.addAll(other.log);
     start = other.start;
     highWatermark = other.highWatermark;
+    checkpoint = other.highWatermark;
+    stamp = other.stamp;
     syncedEnd = log.size();
     hasInSyncMarker = other.hasInSyncMarker;
   }
 
   void markLoss() {
-    hasKnownLoss = true;
+    isListedAsLost = true;
     hasInSyncMarker = false;
   }
 
@@ -113,7 +150,20 @@ final class ModelBroker {
 
   void deleteDirectory() {
     truncateTo(0);
+    checkpoint = 0;
     hasInSyncMarker = false;
+  }
+
+  void replaceDisk() {
+    deleteDirectory();
+    hasNewDiskMarker = true;
+  }
+
+  /** Returns the committed part of the log, which the agent publishes while the broker loads. */
+  ReplicaLog readCheckpoint() {
+    int epoch =
+        highWatermark == 0 ? ReplicaLog.NO_EPOCH : log.get(highWatermark - 1).epoch();
+    return ReplicaLog.summary(id, highWatermark, highWatermark, epoch);
   }
 
   ReplicaLog read() {

@@ -2,19 +2,19 @@ package io.github.kafkak3s.node.election;
 
 import static io.github.kafkak3s.node.election.ReplicationModel.FLUSH;
 import static io.github.kafkak3s.node.election.ReplicationModel.MIN_ISR;
+import static io.github.kafkak3s.node.evidence.RecordedMetadata.PARTITION;
 
-import io.github.kafkak3s.node.common.SampleMetadata;
+import io.github.kafkak3s.node.election.ModelElector.Elector;
+import io.github.kafkak3s.node.election.ModelElector.Rule;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** A seeded sequence of writes, outages and faults, in which a rule holds the elections. */
@@ -40,46 +40,28 @@ final class RandomRun {
     SHORT_LOGS
   }
 
-  /** The holders of elections. */
-  enum Elector {
-    KAFKA,
-    AGENT
-  }
-
-  /** Decides whether the best candidate is elected automatically. */
-  interface Rule {
-    boolean allows(RandomRun run, Candidates candidates, List<ReplicaLog> published)
-        throws IOException;
-  }
-
   private static final int OUTAGES = 6;
 
-  final ReplicationModel model;
-
-  /** The first offset of the metadata log on the disk of the broker that holds the elections. */
-  int metadataStart;
-
-  /** The automatic elections in which a disk that may have records was not compared. */
-  int electionsWithoutDisk;
+  private final ReplicationModel model;
+  final ModelElector elector;
 
   private final Random random;
   private final List<Fault> faults;
-  private final Rule rule;
   private final Guard guard;
-  private final Map<Elector, String> losses = new EnumMap<>(Elector.class);
 
   RandomRun(
       int replicationFactor, int minIsr, List<Fault> faults, Rule rule, Guard guard, long seed) {
-    this.model = new ReplicationModel(replicationFactor, minIsr);
+    this.model = new ReplicationModel(
+        IntStream.range(0, replicationFactor).boxed().toList(), replicationFactor + 1, minIsr);
     this.random = new Random(seed);
     this.faults = faults;
-    this.rule = rule;
+    this.elector = new ModelElector(model, rule);
     this.guard = guard;
   }
 
   /** Describes the first automatic elections that remove a record from its last disk. */
   Map<Elector, String> findLosses() throws IOException {
-    for (int outage = 0; outage < OUTAGES && losses.isEmpty(); outage++) {
+    for (int outage = 0; outage < OUTAGES && elector.losses.isEmpty(); outage++) {
       takeSteps(random.nextInt(50));
       model.brokers.forEach(broker -> broker.losePower(random));
       takeSteps(random.nextInt(3));
@@ -100,7 +82,7 @@ final class RandomRun {
       takeSteps(random.nextInt(3));
       electIfAllowed();
     }
-    return losses;
+    return elector.losses;
   }
 
   private ModelBroker anyBroker() {
@@ -127,8 +109,7 @@ final class RandomRun {
 
   private void loseDisk(ModelBroker broker) {
     if (!broker.isRunning) {
-      broker.deleteDirectory();
-      broker.hasNewDiskMarker = true;
+      broker.replaceDisk();
     }
   }
 
@@ -140,15 +121,14 @@ final class RandomRun {
       case MIN_ISR_CHANGE -> changeMinIsr(broker, 1 + random.nextInt(2));
       case FLUSH_CHANGE -> changeFlush(broker, random.nextBoolean());
       case DELETED_MARKER -> broker.hasNewDiskMarker = false;
-      case SHORTENED_LOG -> damageDisk(broker, () -> broker.shortenLog(random));
+      case SHORTENED_LOG -> shortenLog(broker);
       case OLD_DISK -> saveOrRestoreImage(broker);
       case DELETED_DIRECTORY -> deleteDirectory(broker);
       case REASSIGNMENT -> model.move(broker.id, anyBroker().id);
       case DELETED_RECORDS -> model.deleteRecords(broker);
-      case MANUAL_ELECTION ->
-        candidates().ifPresent(each -> model.elect(each.best().broker()));
+      case MANUAL_ELECTION -> elector.electOnRequest();
       case TRUNCATED_METADATA_LOG ->
-        metadataStart = random.nextInt((int) model.metadata.lastOffset());
+        model.truncateMetadataLog(random.nextInt((int) model.metadata.lastOffset()));
     }
   }
 
@@ -156,18 +136,13 @@ final class RandomRun {
     if (broker.isRunning) {
       broker.saveImage();
     } else if (broker.hasImage()) {
-      damageDisk(broker, broker::restoreImage);
+      broker.restoreImage();
     }
   }
 
-  /** Applies a change, which returns whether the guard can detect it, to a broker that is down. */
-  private void damageDisk(ModelBroker broker, BooleanSupplier change) {
+  private void shortenLog(ModelBroker broker) {
     if (!broker.isRunning) {
-      broker.hasKnownLoss |= change.getAsBoolean();
-      broker.hasUndetectableLoss = !broker.hasKnownLoss;
-      if (broker.hasKnownLoss && guard == Guard.SHORT_LOGS) {
-        broker.markLoss();
-      }
+      broker.shortenLog(random);
     }
   }
 
@@ -176,52 +151,43 @@ final class RandomRun {
     if (broker.isRunning) {
       return;
     }
-    boolean isPromised = broker.hasKnownLoss;
     if (guard == Guard.SHORT_LOGS) {
-      if (model.awaits(broker)) {
-        LeadershipRule leadership = new LeadershipRule(
-            broker.read(),
-            model.runningReplicas().stream().map(ModelBroker::read).toList(),
-            model.replicas);
-        if (!handOver(broker, leadership)) {
-          return;
-        }
-        isPromised = broker.hasKnownLoss || leadership.allowsLeaderWithLoss();
+      if (!passesStartRule(broker)) {
+        return;
+      }
+      if (broker.showsLoss()) {
+        elector.checkKafkasChoice(broker);
       }
       broker.hasNewDiskMarker = false;
-    }
-    if (isPromised && model.awaits(broker) && !broker.hasNewDiskMarker) {
-      recordLoss(Elector.KAFKA, broker.id, model.recordsMissingOn(broker.id));
+    } else if (broker.showsLoss() && !broker.hasNewDiskMarker) {
+      elector.checkKafkasChoice(broker);
     }
     model.start(broker);
   }
 
-  /** Does what {@code ShortLogGuard} does, and returns whether the broker may start. */
-  private boolean handOver(ModelBroker broker, LeadershipRule leadership) throws IOException {
-    if (broker.hasNewDiskMarker || leadership.lacksCommittedRecords()) {
-      broker.markLoss();
+  /** Applies the agent's rule after its wait for absent brokers, and again after its elections. */
+  private boolean passesStartRule(ModelBroker broker) throws IOException {
+    StartDecision decision = decide(broker, StartGuard.WAIT_FOR_LOGS);
+    for (List<ReplicaLog> published : decision.elections().values()) {
+      elector.handOver(broker, published);
     }
-    if (broker.hasKnownLoss) {
-      if (leadership.allowsLeaderWithLoss()) {
-        return true;
-      }
-      electIfAllowed(leadership.knownLogs(), Set.of());
-      return !model.isOffline();
-    }
-    if (!leadership.brokersWithMore().isEmpty()) {
-      // With an absent broker, the election only promises to be no worse than Kafka's.
-      electIfAllowed(
-          leadership.logsIgnoringUnknown(),
-          leadership.unknownBrokers().isEmpty() ? Set.of() : model.recordsMissingOn(broker.id));
-    }
-    return true;
+    return decide(broker, StartRule.MAX_WAIT).allowsStart();
   }
 
-  private void recordLoss(Elector elector, int leader, Set<ModelBroker.Entry> records) {
-    if (!records.isEmpty()) {
-      losses.putIfAbsent(
-          elector, "broker " + leader + " lacks " + records + "; running: " + candidates());
+  private StartDecision decide(ModelBroker broker, Duration waited) {
+    Map<Integer, PeerLogs> peers = new HashMap<>();
+    for (ModelBroker peer : model.runningReplicas()) {
+      peers.put(
+          peer.id,
+          new PeerLogs(
+              PeerLogs.Phase.LOADED, true, Map.of(PeerLogs.keyOf(PARTITION), peer.read())));
     }
+    StartDecision decision = StartGuard.CURRENT.decide(
+        List.of(model.describeStart(PARTITION, broker, StartGuard.CURRENT)), peers, waited, true);
+    if (!decision.lost().isEmpty()) {
+      broker.markLoss();
+    }
+    return decision;
   }
 
   private void changeMinIsr(ModelBroker broker, int value) {
@@ -258,44 +224,9 @@ final class RandomRun {
     }
   }
 
-  private Optional<Candidates> candidates() {
-    List<ModelBroker> running = model.runningReplicas();
-    if (!model.isOffline() || running.isEmpty()) {
-      return Optional.empty();
-    }
-    SampleMetadata response = new SampleMetadata(
-            running.stream().map(each -> each.id).toList())
-        .offlinePartition(List.copyOf(model.replicas));
-    return Optional.of(new Candidates(
-        response.partitions().get(0), running.stream().map(ModelBroker::read).toList()));
-  }
-
   /** The earlier guard knows that a disk is empty, but only of its own disk. */
   private void electIfAllowed() throws IOException {
-    ModelBroker elector = anyBroker();
-    electIfAllowed(elector.hasNewDiskMarker ? List.of(elector.read()) : List.of(), Set.of());
-  }
-
-  private void electIfAllowed(List<ReplicaLog> published, Set<ModelBroker.Entry> lostAnyway)
-      throws IOException {
-    Optional<Candidates> candidates = candidates();
-    if (candidates.isEmpty() || !rule.allows(this, candidates.get(), published)) {
-      return;
-    }
-    int best = candidates.get().best().broker();
-    Set<Integer> unknown = new HashSet<>(model.replicas);
-    candidates.get().brokers().forEach(unknown::remove);
-    published.forEach(log -> unknown.remove(log.broker()));
-    Set<ModelBroker.Entry> missing = model.recordsMissingOn(best);
-    missing.removeAll(lostAnyway);
-    // The documented limit: while a disk is absent, a loss that no file shows cannot be known.
-    if (unknown.isEmpty()
-        || model.runningReplicas().stream().noneMatch(ModelBroker::hasHiddenLoss)) {
-      recordLoss(Elector.AGENT, best, missing);
-    }
-    if (!unknown.isEmpty()) {
-      electionsWithoutDisk++;
-    }
-    model.elect(best);
+    ModelBroker broker = anyBroker();
+    elector.electIfAllowed(broker.hasNewDiskMarker ? List.of(broker.read()) : List.of());
   }
 }

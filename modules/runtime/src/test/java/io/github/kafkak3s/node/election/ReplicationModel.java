@@ -1,10 +1,13 @@
 package io.github.kafkak3s.node.election;
 
+import io.github.kafkak3s.node.common.Leadership;
 import io.github.kafkak3s.node.election.ModelBroker.Entry;
+import io.github.kafkak3s.node.evidence.ClusterHistory;
 import io.github.kafkak3s.node.evidence.Durability;
 import io.github.kafkak3s.node.evidence.RecordedMetadata;
 import io.github.kafkak3s.node.evidence.ReplicaReport;
 import io.github.kafkak3s.node.evidence.ReplicaReport.State;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,23 +16,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * One partition under Kafka's replication protocol, and the metadata log that results. Each method
- * is a step that does nothing if it is not possible now. {@link RandomRun} chooses the steps.
+ * is a step that does nothing if it is not possible now. {@link RandomRun} and {@link OutageRun}
+ * choose the steps.
  */
 final class ReplicationModel {
   static final String MIN_ISR = "min.insync.replicas";
   static final String FLUSH = "flush.messages";
   private static final int NO_LEADER = -1;
 
-  /** The brokers, of which the last one has no replica at first. */
+  /** The brokers, including those without a replica. */
   final List<ModelBroker> brokers;
 
   final List<Integer> replicas;
   final Set<Integer> adding = new TreeSet<>();
   final Map<String, String> overrides = new HashMap<>();
   final RecordedMetadata metadata = new RecordedMetadata();
+
+  private ClusterHistory history = new ClusterHistory(0);
+  private int nextUnreadOffset;
 
   /** The acknowledged records that no earlier election has given up. */
   private final Set<Entry> acknowledged = new HashSet<>();
@@ -47,15 +55,43 @@ final class ReplicationModel {
   private int epochStart;
   private int nextId;
 
-  ReplicationModel(int replicationFactor, int minIsr) {
-    brokers = IntStream.rangeClosed(0, replicationFactor)
+  ReplicationModel(List<Integer> assignment, int brokerCount, int minIsr) {
+    brokers = IntStream.range(0, brokerCount)
         .mapToObj(id -> new ModelBroker(id, minIsr))
         .toList();
-    replicas = new ArrayList<>(IntStream.range(0, replicationFactor).boxed().toList());
+    replicas = new ArrayList<>(assignment);
+    leader = assignment.get(0);
     inSync.addAll(replicas);
     brokers.forEach(broker -> metadata.register(broker.id));
     metadata.createPartition(List.copyOf(replicas));
     brokers.forEach(this::report);
+  }
+
+  ClusterHistory readHistory() {
+    nextUnreadOffset = metadata.applyTo(history, nextUnreadOffset);
+    return history;
+  }
+
+  /** Makes the agents read a metadata log that starts at an offset. */
+  void truncateMetadataLog(int start) {
+    history = new ClusterHistory(start);
+    nextUnreadOffset = start;
+  }
+
+  /** Does what the agent's {@code LocalReplicas} does. */
+  StartingReplica describeStart(TopicIdPartition id, ModelBroker broker, StartGuard guard) {
+    boolean hasRecordedLoss =
+        broker.isListedAsLost || broker.hasNewDiskMarker || guard.findsOldDisk(broker);
+    return new StartingReplica(
+        new StartingReplica.OnDisk(
+            Path.of("data", id.topicPartition().toString()),
+            broker.read(),
+            broker.checkpoint,
+            hasRecordedLoss),
+        new Leadership(id, replicas, leader, List.copyOf(inSync), List.of(), List.of()),
+        readHistory().outdatedAmong(RecordedMetadata.PARTITION, replicas),
+        syncs(broker),
+        /* allowsUncleanElections= */ false);
   }
 
   boolean isOffline() {
@@ -181,7 +217,7 @@ final class ReplicationModel {
     }
     broker.isKnownToCatchUp |= broker.hasNewDiskMarker;
     broker.hasNewDiskMarker = false;
-    broker.hasKnownLoss = false;
+    broker.isListedAsLost = false;
     broker.isRunning = true;
     broker.isFenced = false;
     metadata.register(broker.id);
@@ -197,7 +233,6 @@ final class ReplicationModel {
     if (!broker.isRunning) {
       return;
     }
-    broker.reportCount++;
     Map<String, State> states = new HashMap<>();
     if (!isOffline() && inSync.contains(broker.id)) {
       broker.hasInSyncMarker = true;
@@ -207,7 +242,9 @@ final class ReplicationModel {
     }
     syncIfConfigured(broker);
     Durability defaults = new Durability(broker.syncsByStaticConfig, broker.defaultMinIsr());
-    metadata.report(broker.id, ReplicaReport.of(metadata.lastOffset(), defaults, states));
+    long offset = metadata.lastOffset();
+    metadata.report(
+        broker.id, broker.stampDisk(ReplicaReport.of(offset, defaults, states), offset));
   }
 
   /** Holds an unclean election. The records that the new leader lacks are gone. */

@@ -36,10 +36,16 @@ public final class RecordedMetadata {
   /** Returns the history of a broker whose log starts at an offset. */
   public ClusterHistory readFrom(int start) {
     ClusterHistory history = new ClusterHistory(start);
-    for (int offset = start; offset < records.size(); offset++) {
+    applyTo(history, start);
+    return history;
+  }
+
+  /** Adds the records from an offset on to a history, and returns the offset of the next record. */
+  public int applyTo(ClusterHistory history, int from) {
+    for (int offset = from; offset < records.size(); offset++) {
       history.apply(offset, records.get(offset));
     }
-    return history;
+    return records.size();
   }
 
   public void register(int broker) {

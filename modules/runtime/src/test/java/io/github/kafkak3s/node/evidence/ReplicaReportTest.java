@@ -3,6 +3,7 @@ package io.github.kafkak3s.node.evidence;
 import static io.github.kafkak3s.node.evidence.ClusterHistory.NEVER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.node.evidence.ReplicaReport.State;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,19 @@ class ReplicaReportTest {
     assertEquals(
         "7 true 2 in_sync orders-1=lagging orders-2=new",
         report(7, State.IN_SYNC, State.LAGGING, State.NEW).text());
+  }
+
+  @Test
+  void showsOldDiskOnlyForDirectoryThatItHasStamped() {
+    String text = report(7, State.IN_SYNC, State.NEW).withStamps(Set.of(0, 2)).text();
+    ReplicaReport parsed = ReplicaReport.parse(text).orElseThrow();
+
+    assertEquals("7 true 2 in_sync orders-1=new stamps:0,2", text);
+    assertEquals(Map.of("orders-1", State.NEW), parsed.exceptions());
+    assertTrue(parsed.showsOldDisk(2, 6));
+    assertFalse(parsed.showsOldDisk(2, 7));
+    assertFalse(parsed.showsOldDisk(1, 6));
+    assertFalse(report(7).showsOldDisk(0, -1));
   }
 
   @ParameterizedTest

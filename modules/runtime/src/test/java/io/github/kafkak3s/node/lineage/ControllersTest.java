@@ -52,4 +52,16 @@ class ControllersTest {
     assertEquals(
         lineage(expected).text(), controllers(answers).extend(Lineage.EMPTY).text());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CAUGHT_UP:ab CAUGHT_UP:bc RUNNING:, abc",
+    "CAUGHT_UP:ab CAUGHT_UP:ab CAUGHT_UP:xy, ab",
+    "CAUGHT_UP:ab CAUGHT_UP:xy RUNNING:xy, ab",
+    "CAUGHT_UP:ab CAUGHT_UP:xy CAUGHT_UP:yz, xyz"
+  })
+  void neverMergesTwoInstallations(String answers, String expected) {
+    assertEquals(
+        lineage(expected).text(), controllers(answers).extend(lineage("ab")).text());
+  }
 }

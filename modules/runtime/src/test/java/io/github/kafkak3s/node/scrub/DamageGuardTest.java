@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.node.common.Hold;
 import io.github.kafkak3s.node.common.LogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ class DamageGuardTest {
 
   private SampleLog orders;
   private SampleLog metadata;
+  private Hold hold;
   private DamageGuard guard;
 
   @BeforeEach
@@ -42,7 +44,8 @@ class DamageGuardTest {
     }
     Files.writeString(
         disk.resolve("recovery-point-offset-checkpoint"), "0\n2\norders 0 3\ndeleted 0 9\n");
-    guard = new DamageGuard(List.of(disk), new DamagedReplicas());
+    hold = new Hold(Hold.Reason.DAMAGE, disk);
+    guard = new DamageGuard(List.of(disk), new DamagedReplicas(), hold);
   }
 
   private FutureTask<Boolean> start() {
@@ -100,6 +103,19 @@ class DamageGuardTest {
     Files.delete(obstacle);
     guard.repair("orders-0");
     assertTrue(start.get());
+  }
+
+  @Test
+  void startsWithUnwritableIndexOnOverride() throws Exception {
+    Files.write(orders.file(0, ".timeindex"), new byte[12]);
+    Files.createDirectory(orders.directory().resolve("timeindex.next"));
+    FutureTask<Boolean> start = start();
+    Polling.until("the start is held", hold::isActive);
+
+    Files.createFile(disk.resolve("ignore-damage"));
+
+    assertTrue(start.get());
+    assertFalse(hold.isActive());
   }
 
   @Test

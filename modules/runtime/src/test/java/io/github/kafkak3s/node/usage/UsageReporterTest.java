@@ -48,7 +48,7 @@ class UsageReporterTest {
     NodeProperties node = new NodeProperties(config);
     Reports reports = new Reports(node);
     reports.addUsage(values -> values.put("disk.waitMillis", 1_500L));
-    reports.addPartitionGauge("damaged_replicas", () -> Set.of("orders-0"));
+    reports.addLabeledGauge("damaged_replicas", "partition", () -> Set.of("orders-0"));
     UsageReporter usage = new UsageReporter(node, reports);
     System.gc();
     assertFalse(usage.measure().contains("producerIds"));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -19,7 +20,9 @@ class HeapWatchdogTest {
     private AlmostFullHeap() {}
 
     public static void main(String[] arguments) {
-      HeapWatchdog.startIfJvmExitsOnOutOfMemory();
+      TaskRunner tasks = new TaskRunner();
+      tasks.add("heap-watchdog", HeapWatchdog.PAUSE_MILLIS, new HeapWatchdog()::run);
+      tasks.start();
       Queue<byte[]> live = new ArrayDeque<>();
       long capacity = Runtime.getRuntime().maxMemory() / 1_024 * 95 / 100;
       Instant end = Instant.now().plusSeconds(300);

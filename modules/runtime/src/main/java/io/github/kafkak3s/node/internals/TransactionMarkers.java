@@ -1,6 +1,5 @@
-package io.github.kafkak3s.node.recovery;
+package io.github.kafkak3s.node.internals;
 
-import io.github.kafkak3s.node.common.KafkaGauges;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -33,12 +32,14 @@ public final class TransactionMarkers implements InvocationHandler {
   /**
    * Call it before Kafka starts. The manager's constructor creates the gauge, before any marker is
    * sent.
+   *
+   * @param onSuccess runs once the cache is wrapped, or is known to need no wrapper
    */
-  public static void keepForOfflinePartitions() throws ReflectiveOperationException {
-    KafkaGauges.onFirstMetricOf("TransactionMarkerChannelManager", gauge -> {
+  public static void keepForOfflinePartitions(Runnable onSuccess) {
+    YammerRegistry.onFirstMetricOf("TransactionMarkerChannelManager", gauge -> {
       try {
-        wrapCacheOf(
-            KafkaGauges.findOwner(gauge, "TransactionMarkerChannelManager").orElseThrow());
+        wrapCacheOf(Reflection.findOwner(gauge, "TransactionMarkerChannelManager"));
+        onSuccess.run();
       } catch (ReflectiveOperationException | RuntimeException e) {
         System.out.println(
             "Kafka may skip the transaction markers of offline partitions, because of this error: "

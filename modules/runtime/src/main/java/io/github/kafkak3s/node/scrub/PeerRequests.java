@@ -2,6 +2,7 @@ package io.github.kafkak3s.node.scrub;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
+import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.program.admin.Log;
 import java.io.IOException;
 import java.util.Collection;
@@ -13,30 +14,32 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Lets one agent have the replicas of several Kafka nodes verified. The agents' port has no
- * authentication, so it accepts no requests. Instead, each agent polls the pages of its peers.
+ * Lets one agent have the replicas of other Kafka nodes verified and replaced. The agents' port has
+ * no authentication, so it accepts no requests. Instead, each agent polls the pages of its peers.
  * Thread-safe.
  *
  * <pre>
- * request ID PARTITION     this agent's request, also for "all"
+ * request ID PARTITION     this agent's request to verify a partition, or "all"
+ * replace ID HOST PARTITION SOURCE   its request that a host copies its replica from a broker
  * state ID STATE           this agent's progress with a request
  * damage PARTITION DAMAGE  a damaged replica of this Kafka node
  * </pre>
  */
-final class Verifications {
+final class PeerRequests {
 
   static final String PAGE = "verifications";
-  static final long PAUSE_MILLIS = 3_000;
 
   /** The names are part of the page. */
   enum State {
     RUNNING,
     VERIFIED,
     NO_REPLICA,
+    REPLACED,
     FAILED
   }
 
@@ -56,24 +59,28 @@ final class Verifications {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final AgentContext context;
-  private final DiskVerifier verifier;
+  private final Scrubber scrubber;
+  private final ReplicaReplacement replacement;
   private final DamagedReplicas damaged;
-  private final Runnable onAllVerified;
 
   /** The state line for the last request of each host. */
   private final Map<String, String> states = new ConcurrentHashMap<>();
 
   private volatile String requestLine = "";
 
-  Verifications(
+  private interface Work {
+    State run() throws IOException, ExecutionException, InterruptedException;
+  }
+
+  PeerRequests(
       AgentContext context,
-      DiskVerifier verifier,
-      DamagedReplicas damaged,
-      Runnable onAllVerified) {
+      Scrubber scrubber,
+      ReplicaReplacement replacement,
+      DamagedReplicas damaged) {
     this.context = context;
-    this.verifier = verifier;
+    this.scrubber = scrubber;
+    this.replacement = replacement;
     this.damaged = damaged;
-    this.onAllVerified = onAllVerified;
   }
 
   String page() {
@@ -85,45 +92,52 @@ final class Verifications {
     return page.toString();
   }
 
-  /**
-   * Carries out the new requests of all agents, and returns the milliseconds until the next run.
-   */
-  long serveRequests() throws IOException, InterruptedException {
+  /** Carries out the new requests of all agents. */
+  void serve() throws InterruptedException {
     Set<String> hosts = context.peerHosts();
     hosts.add(context.node().host());
     for (String host : hosts) {
-      for (Map.Entry<String, String> request :
-          entries(fetchPage(host), "request").entrySet()) {
-        String start = "state " + request.getKey() + " ";
-        if (!states.getOrDefault(host, "").startsWith(start)) {
-          states.put(host, start + State.RUNNING + "\n");
-          states.put(host, start + verify(request.getValue()) + "\n");
+      String page = fetchPage(host);
+      for (Map.Entry<String, String> request : entries(page, "request").entrySet()) {
+        serveOnce(host, request.getKey(), () -> verifyOwn(request.getValue()));
+      }
+      for (Map.Entry<String, String> request : entries(page, "replace").entrySet()) {
+        String[] words = request.getValue().split(" ", -1);
+        if (words.length == 3 && words[0].equals(context.node().host())) {
+          serveOnce(host, request.getKey(), () -> {
+            replacement.replace(words[1], Integer.parseInt(words[2]));
+            return State.REPLACED;
+          });
         }
       }
     }
-    damaged.removeObsolete();
-    return PAUSE_MILLIS;
   }
 
-  private State verify(String subject) throws InterruptedException {
-    if (!verifier.isKafkaRunning()) {
-      return State.FAILED;
+  private void serveOnce(String host, String id, Work work) throws InterruptedException {
+    String start = "state " + id + " ";
+    if (states.getOrDefault(host, "").startsWith(start)) {
+      return;
     }
+    states.put(host, start + State.RUNNING + "\n");
+    State result = State.FAILED;
     try {
-      int count = verifier.verifyNow(name -> subject.equals(ALL) || subject.equals(name));
-      damaged.removeObsolete();
-      if (subject.equals(ALL)) {
-        onAllVerified.run();
-      }
-      return count == 0 ? State.NO_REPLICA : State.VERIFIED;
-    } catch (IOException | ReflectiveOperationException | RuntimeException e) {
-      System.out.println("The requested verification has failed: " + Log.messageWithCauses(e));
-      return State.FAILED;
+      result = work.run();
+    } catch (IOException | ExecutionException | RuntimeException e) {
+      System.out.println("The request of " + NodeProperties.podOf(host) + " has failed: "
+          + Log.messageWithCauses(e));
+    } finally {
+      states.put(host, start + result + "\n");
     }
+  }
+
+  private State verifyOwn(String subject) throws IOException, InterruptedException {
+    boolean hasReplica = scrubber.verifyNow(Optional.of(subject).filter(name -> !name.equals(ALL)));
+    damaged.removeObsolete();
+    return hasReplica ? State.VERIFIED : State.NO_REPLICA;
   }
 
   /** Has one or all partitions verified, and returns the result of each host. */
-  synchronized Map<String, Result> request(Optional<String> partition, Collection<String> hosts)
+  synchronized Map<String, Result> verify(Optional<String> partition, Collection<String> hosts)
       throws InterruptedException {
     String id = UUID.randomUUID().toString();
     String subject = partition.orElse(ALL);
@@ -134,6 +148,18 @@ final class Verifications {
         results.put(host, awaitResult(host, id, subject));
       }
       return results;
+    } finally {
+      requestLine = "";
+    }
+  }
+
+  /** Has a host copy its replica again from a broker, and returns whether it has finished. */
+  synchronized boolean replace(String host, String partition, int source)
+      throws InterruptedException {
+    String id = UUID.randomUUID().toString();
+    requestLine = "replace " + id + " " + host + " " + partition + " " + source + "\n";
+    try {
+      return awaitResult(host, id, partition).state == State.REPLACED;
     } finally {
       requestLine = "";
     }

@@ -1,6 +1,8 @@
-package io.github.kafkak3s.node.common;
+package io.github.kafkak3s.node.internals;
 
-import static io.github.kafkak3s.node.common.KafkaGauges.call;
+import static io.github.kafkak3s.node.internals.Reflection.access;
+import static io.github.kafkak3s.node.internals.Reflection.call;
+import static io.github.kafkak3s.node.internals.Reflection.load;
 
 import java.io.File;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.TopicConfig;
@@ -29,7 +32,7 @@ public final class PartitionLog {
   }
 
   /** Returns the logs of this broker. */
-  public static Map<String, List<PartitionLog>> byTopic() throws ReflectiveOperationException {
+  public static Map<String, List<PartitionLog>> byTopic() {
     Map<String, List<PartitionLog>> logs = new HashMap<>();
     for (Object each : allLogs()) {
       PartitionLog log = new PartitionLog(each);
@@ -42,8 +45,8 @@ public final class PartitionLog {
    * Queries the {@code LogManager}. The logs' own gauges would be incomplete, because a stray log
    * keeps the gauges of its partition when a new log takes its place.
    */
-  private static Iterable<?> allLogs() throws ReflectiveOperationException {
-    Optional<Object> server = KafkaGauges.findBrokerServer();
+  private static Iterable<?> allLogs() {
+    Optional<Object> server = YammerRegistry.findBrokerServer();
     Object manager = server.isPresent() ? call(server.get(), "logManager") : null;
     if (manager == null) {
       return List.of();
@@ -53,13 +56,13 @@ public final class PartitionLog {
       return (Iterable<?>) logs;
     }
     // Before Kafka 4.4, the class is written in Scala.
-    return (Iterable<?>) Class.forName("scala.collection.JavaConverters")
-        .getMethod("asJavaIterable", Class.forName("scala.collection.Iterable"))
-        .invoke(null, logs);
+    return (Iterable<?>) access(() -> load("scala.collection.JavaConverters")
+        .getMethod("asJavaIterable", load("scala.collection.Iterable"))
+        .invoke(null, logs));
   }
 
   /** Returns the logs of this broker that are {@linkplain #isCurrent current}. */
-  public static List<PartitionLog> current() throws ReflectiveOperationException {
+  public static List<PartitionLog> current() {
     List<PartitionLog> logs = new ArrayList<>();
     for (List<PartitionLog> topic : byTopic().values()) {
       for (PartitionLog each : topic) {
@@ -74,57 +77,56 @@ public final class PartitionLog {
   /**
    * Returns false for a log that is deleted, or is still being copied from another log directory.
    */
-  public boolean isCurrent() throws ReflectiveOperationException {
+  public boolean isCurrent() {
     return directory().endsWith(id().toString());
   }
 
-  public TopicPartition id() throws ReflectiveOperationException {
+  public TopicPartition id() {
     return (TopicPartition) call(log, "topicPartition");
   }
 
-  public Path directory() throws ReflectiveOperationException {
+  public Path directory() {
     return ((File) call(log, "dir")).toPath();
   }
 
-  public long startOffset() throws ReflectiveOperationException {
+  public long startOffset() {
     return (Long) call(log, "logStartOffset");
   }
 
-  public long highWatermark() throws ReflectiveOperationException {
+  public long highWatermark() {
     return (Long) call(log, "highWatermark");
   }
 
-  public long endOffset() throws ReflectiveOperationException {
+  public long endOffset() {
     return (Long) call(log, "logEndOffset");
   }
 
-  public long sizeInBytes() throws ReflectiveOperationException {
+  public long sizeInBytes() {
     return (Long) call(log, "size");
   }
 
   /** Returns the leader epoch of the record at an offset, or empty if that record is deleted. */
-  public OptionalInt epochAt(long offset) throws ReflectiveOperationException {
+  public OptionalInt epochAt(long offset) {
     if (offset < startOffset()) {
       return OptionalInt.empty();
     }
     Object cache = call(log, "leaderEpochCache");
-    if (Class.forName("scala.Option").isInstance(cache)) {
+    if (load("scala.Option").isInstance(cache)) {
       // Kafka 3.9 wraps the cache.
       cache = call(cache, "get");
     }
-    return (OptionalInt)
-        cache.getClass().getMethod("epochForOffset", long.class).invoke(cache, offset);
+    return (OptionalInt) call(cache, "epochForOffset", long.class, offset);
   }
 
-  public boolean syncsEveryAppend() throws ReflectiveOperationException {
+  public boolean syncsEveryAppend() {
     return config().getLong(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG) == 1;
   }
 
-  public boolean allowsUncleanElections() throws ReflectiveOperationException {
+  public boolean allowsUncleanElections() {
     return config().getBoolean(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG);
   }
 
-  public boolean isCompacted() throws ReflectiveOperationException {
+  public boolean isCompacted() {
     return config()
         .getList(TopicConfig.CLEANUP_POLICY_CONFIG)
         .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
@@ -133,13 +135,13 @@ public final class PartitionLog {
   /**
    * Makes Kafka read each segment's age now, so that later damage to a time index cannot change it.
    */
-  public void cacheSegmentAges() throws ReflectiveOperationException {
+  public void cacheSegmentAges() {
     for (Object segment : (Collection<?>) call(log, "logSegments")) {
       call(segment, "largestTimestamp");
     }
   }
 
-  public static long countProducerIds(List<PartitionLog> logs) throws ReflectiveOperationException {
+  public static long countProducerIds(List<PartitionLog> logs) {
     long count = 0;
     for (PartitionLog each : logs) {
       count += ((Number) call(each.log, "producerIdCount")).longValue();
@@ -148,51 +150,51 @@ public final class PartitionLog {
   }
 
   /** Syncs every log whose topic syncs each append. A log without unsynced records costs no I/O. */
-  public static void flushLogsThatSync() throws ReflectiveOperationException {
+  public static void flushLogsThatSync() {
     for (List<PartitionLog> topic : byTopic().values()) {
       for (PartitionLog each : topic) {
         if (each.syncsEveryAppend()) {
-          each.log.getClass().getMethod("flush", boolean.class).invoke(each.log, false);
+          call(each.log, "flush", boolean.class, false);
         }
       }
     }
   }
 
   /** Returns how many more segments the log has than its size requires. */
-  public long surplusSegments() throws ReflectiveOperationException {
+  public long surplusSegments() {
     long segments = ((Number) call(log, "numberOfSegments")).longValue();
     return Math.max(
         0, segments - 1 - sizeInBytes() / config().getInt(TopicConfig.SEGMENT_BYTES_CONFIG));
   }
 
-  private AbstractConfig config() throws ReflectiveOperationException {
+  private AbstractConfig config() {
     return (AbstractConfig) call(log, "config");
   }
 
   /** Returns the {@code producer.id.expiration.ms} that is in effect. */
-  public long expirationMillis() throws ReflectiveOperationException {
+  public long expirationMillis() {
     Object config = call(call(log, "producerStateManager"), "producerStateManagerConfig");
     return ((Number) call(config, "producerIdExpirationMs")).longValue();
   }
 
   /** Runs Kafka's own sweep as if the expiration were shorter. Open transactions never expire. */
-  public void expireProducersAfter(long idleMillis) throws ReflectiveOperationException {
+  public void expireProducersAfter(long idleMillis) {
     long sweepTime = System.currentTimeMillis() + expirationMillis() - idleMillis;
-    log.getClass().getMethod("removeExpiredProducers", long.class).invoke(log, sweepTime);
+    call(log, "removeExpiredProducers", long.class, sweepTime);
   }
 
   /** Starts a new segment, unless the active segment is empty. */
-  public void roll() throws ReflectiveOperationException {
+  public void roll() {
     if (((Number) call(call(log, "activeSegment"), "size")).longValue() == 0) {
       return;
     }
-    try {
+    if (Stream.of(log.getClass().getMethods())
+        .anyMatch(method -> method.getName().equals("roll") && method.getParameterCount() == 0)) {
       call(log, "roll");
-    } catch (NoSuchMethodException beforeKafka41) {
-      Class<?> option = Class.forName("scala.Option");
-      log.getClass()
-          .getMethod("roll", option)
-          .invoke(log, option.getMethod("empty").invoke(null));
+    } else {
+      // Before Kafka 4.1, the method takes an optional offset.
+      Class<?> option = load("scala.Option");
+      call(log, "roll", option, access(() -> option.getMethod("empty").invoke(null)));
     }
   }
 }

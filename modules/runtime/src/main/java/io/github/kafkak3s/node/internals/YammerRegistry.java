@@ -1,0 +1,68 @@
+package io.github.kafkak3s.node.internals;
+
+import static io.github.kafkak3s.node.internals.Reflection.access;
+import static io.github.kafkak3s.node.internals.Reflection.call;
+import static io.github.kafkak3s.node.internals.Reflection.load;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The Kafka server's registry of metrics. Unlike JMX, it does not depend on any setting. */
+final class YammerRegistry {
+  private static final String PACKAGE = "com.yammer.metrics.core.";
+
+  interface MetricListener {
+    void accept(Object metric) throws IOException, InterruptedException;
+  }
+
+  private YammerRegistry() {}
+
+  private static Object registry() {
+    return access(() -> load("org.apache.kafka.server.metrics.KafkaYammerMetrics")
+        .getMethod("defaultRegistry")
+        .invoke(null));
+  }
+
+  /** Returns a gauge, or empty if Kafka has not created it. */
+  static Optional<Object> findGauge(String group, String type, String name) {
+    String beanName = group + ":type=" + type + ",name=" + name;
+    Object key = access(() -> load(PACKAGE + "MetricName")
+        .getConstructor(String.class, String.class, String.class, String.class, String.class)
+        .newInstance(group, type, name, null, beanName));
+    return Optional.ofNullable(((Map<?, ?>) call(registry(), "allMetrics")).get(key));
+  }
+
+  static Optional<Long> readGauge(String group, String type, String name) {
+    return findGauge(group, type, name)
+        .map(gauge -> access(() -> load(PACKAGE + "Gauge").getMethod("value").invoke(gauge)))
+        .map(value -> ((Number) value).longValue());
+  }
+
+  /** Calls a listener once, in the thread that creates the first metric of a type. */
+  static void onFirstMetricOf(String type, MetricListener listener) {
+    AtomicBoolean hasRun = new AtomicBoolean();
+    InvocationHandler handler = (proxy, method, arguments) -> {
+      if (method.getDeclaringClass() == Object.class) {
+        return method.invoke(listener, arguments);
+      }
+      if (call(arguments[0], "getType").equals(type) && hasRun.compareAndSet(false, true)) {
+        listener.accept(arguments[1]);
+      }
+      return null;
+    };
+    Class<?> listenerType = load(PACKAGE + "MetricsRegistryListener");
+    Object proxy = Proxy.newProxyInstance(
+        listenerType.getClassLoader(), new Class<?>[] {listenerType}, handler);
+    call(registry(), "addListener", listenerType, proxy);
+  }
+
+  /** Returns the {@code BrokerServer}, or empty if this JVM has not created one. */
+  static Optional<Object> findBrokerServer() {
+    return findGauge("kafka.server", "KafkaServer", "BrokerState")
+        .map(gauge -> Reflection.findOwner(gauge, "BrokerServer"));
+  }
+}
