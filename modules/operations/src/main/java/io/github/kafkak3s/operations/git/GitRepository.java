@@ -171,10 +171,11 @@ public final class GitRepository {
 
   /** Returns the local branches and then the remote branches, without origin/HEAD. */
   private List<String> branchNames() {
-    String unlessSymbolic = "--format=%(if)%(symref)%(then)%(else)%(refname:short)%(end)";
-    return git.runForOutput("for-each-ref", unlessSymbolic, "refs/heads", "refs/remotes").stream()
+    String targetAndName = "--format=%(symref):%(refname:short)";
+    return git.runForOutput("for-each-ref", targetAndName, "refs/heads", "refs/remotes").stream()
         .flatMap(String::lines)
-        .filter(name -> !name.isEmpty())
+        .filter(line -> line.startsWith(":"))
+        .map(line -> line.substring(1))
         .toList();
   }
 
