@@ -11,7 +11,6 @@ import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
 import io.github.kafkak3s.program.admin.DynamicConfigs;
 import io.github.kafkak3s.program.admin.RecordedLog;
-import io.github.kafkak3s.program.placement.ClusterLayout;
 import io.github.kafkak3s.program.placement.MinIsrCaps;
 import io.github.kafkak3s.program.placement.PlacementGoals;
 import io.github.kafkak3s.program.placement.ReplicaMover;
@@ -160,9 +159,6 @@ class ReplicaMoverTest {
             Optional.of(new NewPartitionReassignment(List.of(0, 1)))))
         .all()
         .get();
-    Polling.until(
-        "the brokers know of the copy",
-        () -> ClusterLayout.read(admin).replicaCounts().containsKey(1));
     ReplicaMover mover = moverFor(output, "drain 1");
 
     assertEquals(Progress.BUSY, mover.runRound(admin));
