@@ -94,6 +94,14 @@ running_nodes() {
   done
 }
 
+# Prints the bytes that the loop device of a node's volumes has read. The counter includes the earlier users of the device.
+bytes_read_by_device() {
+  local device sectors
+  device=$(losetup -n -O NAME -j "$STATE/$1/volumes.img")
+  read -r _ _ sectors _ <"/sys/block/${device##*/}/stat"
+  echo $((sectors * 512))
+}
+
 # install_conda_packages <directory in the cache> <package...>
 # Starts over if an earlier installation was interrupted or had other packages.
 install_conda_packages() {

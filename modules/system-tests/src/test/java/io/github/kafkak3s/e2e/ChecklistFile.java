@@ -76,6 +76,12 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
       case DEDICATED -> replace(file, "\n    kafka:\n", "\n" + CONTROLLER_POOL.indent(4));
       // The workload creates that topic.
       case TWO_REPLICAS -> file;
+      case DEFAULT_JIT -> replace(file, "\"-XX:TieredStopAtLevel=1\", ", "");
+      case SHARED_DISK ->
+        replace(
+            replace(file, "path: /mnt/kafka", "path: /mnt/shared"),
+            "\n  config:\n",
+            "\n  config:\n    log.retention.check.interval.ms: 10000\n");
     };
   }
 

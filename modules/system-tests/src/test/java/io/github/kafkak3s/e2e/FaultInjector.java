@@ -3,6 +3,7 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.kafkak3s.faults.history.Event.Disturbance;
+import io.github.kafkak3s.faults.history.Event.EvictionsAllowed;
 import io.github.kafkak3s.faults.history.Event.FaultInjected;
 import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
@@ -53,6 +54,9 @@ final class FaultInjector {
       active.add(new ActiveFaults.Active(fault, node, label, now));
       history.append(
           new RestartsAllowed(now, node, allDisksHang || isSmallClockStep ? 0 : fault.restarts()));
+      if (fault == Fault.EXHAUST_DISK) {
+        history.append(new EvictionsAllowed(now, node));
+      }
       if (fault.repairCommand().isEmpty()) {
         history.append(new Disturbance(now, now, label, false));
       }
@@ -100,10 +104,10 @@ final class FaultInjector {
     };
   }
 
-  /** Repairs all faults of some nodes. The latest fault of each node is repaired first. */
-  void repair(List<Integer> nodes) {
+  /** Repairs some kinds of fault on some nodes. The latest fault of each node is repaired first. */
+  void repair(List<Integer> nodes, Set<Fault> kinds) {
     List<ActiveFaults.Active> faults = new ArrayList<>(active.all());
-    faults.removeIf(each -> !nodes.contains(each.node()));
+    faults.removeIf(each -> !nodes.contains(each.node()) || !kinds.contains(each.fault()));
     faults.sort(Comparator.comparingLong(ActiveFaults.Active::since).reversed());
     for (ActiveFaults.Active each : faults) {
       history.append(new Disturbance(

@@ -67,9 +67,7 @@ final class FaultSite {
                       Schedule.DIRECTORY.resolveSibling("clusters").resolve(name + ".yaml")));
       project().mvn("generate");
     }
-    if (name.equals(CHECKLIST)) {
-      createVolumeDirectories();
-    }
+    createVolumeDirectories();
     project().mvn("secrets");
     cluster.applyManifests();
     if (name.equals(BLOCKED_AT_FIRST)) {
@@ -122,17 +120,24 @@ final class FaultSite {
 
   /** Creates an empty directory for each declared volume. */
   private void createVolumeDirectories() throws IOException {
-    for (int node : Lab.KAFKA_NODES) {
-      lab.runOnNode(node, "rm -rf /mnt/kafka/" + namespace().name());
-    }
-    for (Path file :
-        Lab.list(project().directory().resolve("deploy/kafka"), "*-persistentvolume.yaml")) {
+    deleteVolumeDirectories();
+    for (Path file : volumeFiles()) {
       Matcher volume = NODE_AND_PATH.matcher(Files.readString(file));
       assertTrue(volume.find(), file + " has no node or path");
       lab.runOnNode(
           Integer.parseInt(volume.group(1)),
-          "mkdir -p " + volume.group(2) + "; sync -f /mnt/kafka");
+          "mkdir -p " + volume.group(2) + "; sync -f " + volume.group(2));
     }
+  }
+
+  private void deleteVolumeDirectories() {
+    for (int node : Lab.KAFKA_NODES) {
+      lab.runOnNode(node, "rm -rf /mnt/{kafka,shared}/" + namespace().name());
+    }
+  }
+
+  private List<Path> volumeFiles() {
+    return Lab.list(project().directory().resolve("deploy/kafka"), "*-persistentvolume.yaml");
   }
 
   boolean canRun(Schedule schedule) {
@@ -153,9 +158,9 @@ final class FaultSite {
   void delete() throws IOException {
     lab.close();
     cluster.close();
-    if (name.equals(CHECKLIST) && !namespace().exists()) {
-      sh(
-          "for file in deploy/kafka/*-persistentvolume.yaml; do kubectl delete --ignore-not-found -f $file; done");
+    if (!namespace().exists()) {
+      volumeFiles().forEach(file -> sh("kubectl delete --ignore-not-found -f " + file));
+      deleteVolumeDirectories();
     }
   }
 

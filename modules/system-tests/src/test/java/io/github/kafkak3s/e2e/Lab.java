@@ -124,9 +124,11 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
     sh("kubectl -n kube-system rollout status deployment coredns");
   }
 
-  /** Runs a command line that starts with the name of a script in tools/lab. */
-  void run(String command) {
-    sh(SCRIPTS + "/" + command);
+  /**
+   * Runs a command line that starts with the name of a script in tools/lab, and returns its output.
+   */
+  String run(String command) {
+    return sh(SCRIPTS + "/" + command);
   }
 
   /** Runs a shell script as root on a node, without the API server, and returns its output. */
@@ -163,6 +165,10 @@ final class Lab implements BeforeAllCallback, AfterAllCallback {
 
   Path podLogsOf(int number) {
     return stateDirectory.resolve("node-" + number + "/var/log/pods");
+  }
+
+  Path kubeletLogOf(int number) {
+    return stateDirectory.resolve("log/node-" + number + "-kubelet.log");
   }
 
   /** Returns the sorted entries that match a glob, or none if the directory has just vanished. */

@@ -7,6 +7,7 @@ import io.github.kafkak3s.faults.checker.Checker;
 import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
 import io.github.kafkak3s.faults.history.Event.PartitionRead;
+import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.ReplicaRead;
 import io.github.kafkak3s.faults.history.Event.Restarted;
 import io.github.kafkak3s.faults.history.Event.StatusReported;
@@ -32,6 +33,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Adds the state of the cluster to a history, and waits for events in it. */
 record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
+  /** No partition may take a record for this long, which is more than a producer's timeout. */
+  private static final long REJECTION_MILLIS = 15_000;
+
+  /** The group must commit this often meanwhile, which it does not if the cluster is down. */
+  private static final int COMMITS_DURING_REJECTION = 10;
+
   /**
    * Waits until the workload's targets and more partitions take new writes, or exceed their pause
    * limit. The topic with two replicas needs all its brokers, so it counts only if it is named.
@@ -67,6 +74,32 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
     long start = System.currentTimeMillis();
     Wait.sleep(duration);
     assertEquals(Set.of(), history.read().targetsWrittenSince(start));
+  }
+
+  /**
+   * Allows Kafka to reject records, and waits until the consumer group commits but no partition
+   * takes a record.
+   */
+  void awaitRejection() {
+    long start = System.currentTimeMillis();
+    history.append(new RejectionAllowed(start, true));
+    Wait.until("Kafka rejects records, and the consumer group works", () -> {
+      History current = history.read();
+      long since = current.end() - REJECTION_MILLIS;
+      List<History.Write> writes = current.writes().stream()
+          .filter(write -> write.acknowledgedAt() > since)
+          .toList();
+      return since > start
+          && writes.size() >= COMMITS_DURING_REJECTION
+          && writes.stream().allMatch(write -> write.target().equals(History.GROUP));
+    });
+  }
+
+  /** Waits until every target takes a write again, and allows no further rejection. */
+  void awaitResumption(Duration limit) {
+    long start = System.currentTimeMillis();
+    Wait.until("writes resume after the rejection", limit, () -> hasResumedSince(start));
+    history.append(new RejectionAllowed(System.currentTimeMillis(), false));
   }
 
   /** Waits until a Kafka pod has restarted on each of some nodes since a time. */

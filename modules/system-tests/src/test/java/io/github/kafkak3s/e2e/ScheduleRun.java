@@ -9,12 +9,14 @@ import io.github.kafkak3s.faults.history.Event.ReplicasDeclared;
 import io.github.kafkak3s.faults.history.History;
 import io.github.kafkak3s.faults.history.HistoryFile;
 import io.github.kafkak3s.faults.schedule.Action;
+import io.github.kafkak3s.faults.schedule.Fault;
 import io.github.kafkak3s.faults.schedule.Schedule;
 import io.github.kafkak3s.faults.schedule.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,13 +56,14 @@ final class ScheduleRun {
       logs.copyTo(directory.resolve("logs"));
       new ContainerLogs(site.lab(), site.clientNamespace().name())
           .copyTo(directory.resolve("logs"));
-      injector.repair(Lab.ALL_NODES);
+      injector.repair(Lab.ALL_NODES, EnumSet.allOf(Fault.class));
       judge(history.read(), failedStep);
     } catch (AssertionError e) {
       site.retire();
       throw e;
     }
     workload.delete();
+    new LoadPod(site, directory).delete();
   }
 
   /** Runs the steps, up to the first verification that finds a violation. */
@@ -80,7 +83,9 @@ final class ScheduleRun {
     long start = history.read().start();
     RestartWatcher restarts = new RestartWatcher(logs, history);
     DowntimeWatcher downtimes = new DowntimeWatcher(site, kafkaNodes, history);
+    EvictionWatcher evictions = new EvictionWatcher(site.lab(), history);
     try (PeriodicTask restartPolling = new PeriodicTask(restarts::poll);
+        PeriodicTask evictionPolling = new PeriodicTask(evictions::poll);
         PeriodicTask downtimePolling = new PeriodicTask(downtimes::poll)) {
       for (Step step : schedule.steps()) {
         Step resolved = runner.resolve(step);
@@ -88,6 +93,7 @@ final class ScheduleRun {
             + " s: " + resolved.text());
         runner.run(resolved);
         restartPolling.assertRunning();
+        evictionPolling.assertRunning();
         downtimePolling.assertRunning();
         if (step.verb() == Action.VERIFY && !Checker.check(history.read()).isEmpty()) {
           return;

@@ -27,9 +27,9 @@ final class ScheduledCommits {
   }
 
   /** Commits a kind of change, and returns the output of the command that made it. */
-  String commit(String kind) {
+  String commit(String kind, String... optionsOfGenerate) {
     count++;
-    String output = change(kind);
+    String output = change(kind, optionsOfGenerate);
     site.project().commit();
     if (!kind.equals("revert")) {
       lastCommitRestartsKafka = kind.equals("rolling-update") || kind.equals("upgrade");
@@ -44,7 +44,7 @@ final class ScheduledCommits {
     return output;
   }
 
-  private String change(String kind) {
+  private String change(String kind, String... optionsOfGenerate) {
     TestProject project = site.project();
     switch (kind) {
       case "revert" -> {
@@ -65,9 +65,11 @@ final class ScheduledCommits {
             "\n  topics:\n",
             "\n  topics:\n    %snew%s: {partitions: %s, config: {retention.bytes: 100Mi}}\n"
                 .formatted(prefix, count, WorkloadTopic.PARTITIONS));
+      // The step has edited kafka.yaml, and the schedule can revert that.
+      case "advice" -> {}
       default -> site.retire();
     }
-    return project.mvn("generate");
+    return project.mvn("generate", optionsOfGenerate);
   }
 
   /** Publishes the latest commit if the API server responds. Flux skips the commits in between. */

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.faults.history.Event.RestartsAllowed;
@@ -12,16 +13,20 @@ import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Carries out the steps of one schedule. */
 final class StepRunner {
@@ -37,6 +42,8 @@ final class StepRunner {
   private final ScheduledCommits commits;
   private final Observer observer;
   private final NodeRoles roles;
+  private final LoadPod load;
+  private final Measurements measurements;
   private final Map<String, String> variables = new HashMap<>();
 
   /**
@@ -51,12 +58,15 @@ final class StepRunner {
     this.commits = new ScheduledCommits(site, history, workload.prefix());
     this.observer = new Observer(site, workload, history);
     this.roles = new NodeRoles(site, workload.prefix());
+    this.load = new LoadPod(site, workload.directory());
+    this.measurements = new Measurements(site.lab(), workload.directory());
     variables.put("namespace", site.namespace().name());
     variables.put("run", workload.prefix().replace(".", ""));
   }
 
   /** Replaces the known variables in a step. Any other variable is left to the shell. */
   Step resolve(Step step) {
+    variables.put("loaded", Long.toString(load.acknowledged()));
     return Step.parse(VARIABLE
         .matcher(step.text())
         .replaceAll(variable ->
@@ -70,7 +80,8 @@ final class StepRunner {
       return;
     }
     switch ((Action) step.verb()) {
-      case REPAIR -> repair(step.nodes());
+      case REPAIR -> repair(step.nodes(), EnumSet.allOf(Fault.class));
+      case BOOT -> repair(step.nodes(), EnumSet.of(Fault.STOP, Fault.POWER_CUT));
       case COMMIT -> commit(step);
       case SLEEP -> Wait.sleep(Step.parseDuration(step.arguments()));
       case AWAIT_WRITES -> observer.awaitWrites(List.of());
@@ -87,6 +98,16 @@ final class StepRunner {
       case NO_PROMISE -> injector.waivePromise();
       case ALLOW_LOSS -> injector.allowLoss(Step.parseDuration(step.arguments()));
       case NO_WRITES -> observer.assertNoWritesFor(Step.parseDuration(step.arguments()));
+      case AWAIT_REJECTION -> observer.awaitRejection();
+      case AWAIT_RESUMPTION -> observer.awaitResumption(Step.parseDuration(step.arguments()));
+      case LOAD -> measurements.report(load.write(step.firstArgument(), step.otherArguments()));
+      case START_LOAD -> startLoad(step.arguments().split(" ", -1));
+      case AWAIT_LOAD_RATE -> awaitLoadRate(step.arguments().split("-", -1));
+      case STOP_LOAD -> measurements.report(load.stop());
+      case CANCEL_LOAD -> load.delete();
+      case BACKUP -> backUp();
+      case START_MEASURING -> measurements.start();
+      case MEASURE -> measure(step.firstArgument(), step.otherArguments());
       case STATUS -> diagnose(step, observer::runStatus);
       case FIRST_PROBLEM -> diagnose(step, observer::firstProblem);
       case LOG ->
@@ -102,6 +123,7 @@ final class StepRunner {
       case ON_NODE ->
         step.nodes()
             .forEach(node -> query(step, () -> site.lab().runOnNode(node, step.otherArguments())));
+      case COUNT_RECORDS -> query(step, () -> countRecords(step.arguments()));
       case SH -> query(step, () -> site.sh(step.arguments()));
       case MVN ->
         query(
@@ -117,14 +139,78 @@ final class StepRunner {
     }
   }
 
-  private void repair(List<Integer> nodes) {
-    injector.repair(nodes);
+  private void repair(List<Integer> nodes, Set<Fault> kinds) {
+    injector.repair(nodes, kinds);
     commits.publish();
   }
 
   private void commit(Step step) {
     latestChange = System.currentTimeMillis();
-    checkOutput(step, () -> commits.commit(step.arguments()));
+    String[] options = step.arguments().equals("advice") ? editAsAdvised() : new String[0];
+    checkOutput(step, () -> commits.commit(step.arguments(), options));
+  }
+
+  /**
+   * Makes the edits of kafka.yaml that the first problem of status has in its help, and returns the
+   * advised options of the goal generate.
+   */
+  private String[] editAsAdvised() {
+    String problem = assertDoesNotThrow(observer::firstProblem);
+    System.out.println(problem.indent(2));
+    site.project()
+        .write("kafka.yaml", AdvisedEdits.apply(problem, site.project().read("kafka.yaml")));
+    return AdvisedEdits.optionsOfGenerate(problem);
+  }
+
+  private void startLoad(String[] topicRateAndSize) {
+    load.start(topicRateAndSize[0], topicRateAndSize[1], Integer.parseInt(topicRateAndSize[2]));
+  }
+
+  private void awaitLoadRate(String[] range) throws IOException {
+    measurements.report(load.awaitRate(Long.parseLong(range[0]), Long.parseLong(range[1])));
+  }
+
+  /** Starts the backup of each broker now, and waits until all have succeeded. */
+  private void backUp() {
+    List<String> jobs = new ArrayList<>();
+    for (JsonNode cronJob : site.namespace().list("cronjobs")) {
+      String name = cronJob.at("/metadata/name").asString();
+      if (name.matches(".*-[0-9]+-backup")) {
+        String job = name + "-" + System.currentTimeMillis() / 1000;
+        site.namespace().kubectl("create", "job", "--from=cronjob/" + name, job);
+        jobs.add(job);
+      }
+    }
+    assertFalse(jobs.isEmpty(), "The cluster has no backups");
+    for (String job : jobs) {
+      Wait.until(job + " has ended", () -> conditionsOf(job).matches(".*(Complete|Failed).*"));
+      assertTrue(conditionsOf(job).contains("Complete"), job + " has failed");
+    }
+  }
+
+  private String conditionsOf(String job) {
+    return site.namespace().kubectl("get", "job", job, "-o=jsonpath={.status.conditions[*].type}");
+  }
+
+  private String countRecords(String topic) {
+    return Long.toString(sumOfOffsets(topic, "latest") - sumOfOffsets(topic, "earliest"));
+  }
+
+  private long sumOfOffsets(String topic, String time) {
+    return site.brokerOn(Lab.SERVER_NODE)
+        .runTool("kafka-get-offsets --topic " + topic + " --time " + time)
+        .lines()
+        .filter(line -> line.startsWith(topic + ":"))
+        .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(':') + 1)))
+        .sum();
+  }
+
+  private void measure(String label, String limit) throws IOException {
+    measurements.measure(
+        label,
+        limit.isEmpty()
+            ? OptionalInt.empty()
+            : OptionalInt.of(Integer.parseInt(limit.replace("%", ""))));
   }
 
   private void awaitInSync(List<Integer> nodes) {
@@ -230,7 +316,7 @@ final class StepRunner {
   }
 
   private Optional<String> findAdvice(String endOfCommand) {
-    return Pattern.compile("kubectl .*" + Pattern.quote(endOfCommand))
+    return Pattern.compile("kubectl .*" + endOfCommand)
         .matcher(assertDoesNotThrow(observer::runStatus))
         .results()
         .findFirst()

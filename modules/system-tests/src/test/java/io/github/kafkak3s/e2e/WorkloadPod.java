@@ -6,58 +6,29 @@ import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Runs the workload on the clients' node. The pod shares the run's directory with the test. */
 record WorkloadPod(FaultSite site, Path directory, String prefix, List<WorkloadTopic> topics) {
-  private static final String MANIFEST = """
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: workload}
-      spec:
-        nodeName: node-4
-        tolerations: [{operator: Exists}]
-        restartPolicy: Never
-        terminationGracePeriodSeconds: 1
-        securityContext: {runAsUser: 0}
-        containers:
-          - name: workload
-            image: docker.io/apache/kafka:%s
-            command: [/opt/kafka/bin/kafka-run-class.sh, %s, /results, %s, %s]
-            env:
-              - {name: CLASSPATH, value: /classes}
-              - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
-            resources: {requests: {cpu: 500m}}
-            volumeMounts:
-              - {name: classes, mountPath: /classes, readOnly: true}
-              - {name: results, mountPath: /results}
-        volumes:
-          - {name: classes, hostPath: {path: '%s'}}
-          - {name: results, hostPath: {path: '%s'}}
-      """;
   private static final String PINNED_MARK = "pinned-by-test";
 
   void start() throws IOException {
     String properties = site.namespace()
         .kubectl("get", "secret", "kafka-user-shop", "-o=jsonpath={.data.client\\.properties}");
     Files.write(directory.resolve("client.properties"), Base64.getDecoder().decode(properties));
-    site.project()
-        .write(
-            "workload.yaml",
-            MANIFEST.formatted(
-                TestCluster.KAFKA_VERSION,
-                Workload.class.getName(),
-                prefix,
-                topics.stream().map(WorkloadTopic::name).collect(Collectors.joining(", ")),
-                Path.of("target/test-classes").toAbsolutePath(),
-                directory));
-    site.clientNamespace().kubectl("create", "-f", "workload.yaml");
+    List<String> arguments = new ArrayList<>(List.of(prefix));
+    topics.forEach(topic -> arguments.add(topic.name()));
+    pod().start(Workload.class, "-XX:TieredStopAtLevel=1", arguments);
   }
 
   void delete() {
-    site.clientNamespace().kubectl("delete", "pod", "workload", "--ignore-not-found");
+    pod().delete();
+  }
+
+  private ClientPod pod() {
+    return new ClientPod(site, "workload", directory);
   }
 
   /**
@@ -105,8 +76,9 @@ record WorkloadPod(FaultSite site, Path directory, String prefix, List<WorkloadT
   }
 
   private void exec(String line) {
-    String pid =
-        site.lab().runOnNode(Lab.CLIENT_NODE, "pgrep -f 'faults[.]workload'").strip();
+    String pid = site.lab()
+        .runOnNode(Lab.CLIENT_NODE, "pgrep -f 'faults[.]workload[.]Workload'")
+        .strip();
     site.lab().runInContainer(Lab.CLIENT_NODE, pid, line);
   }
 }

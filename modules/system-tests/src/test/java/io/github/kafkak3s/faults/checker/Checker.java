@@ -20,6 +20,7 @@ public final class Checker {
     violations.addAll(new StatusCheck(history, damageFoundAt).violations());
     violations.addAll(new PauseCheck(history).violations());
     violations.addAll(new RestartCheck(history).violations());
+    violations.addAll(new EvictionCheck(history).violations());
     return violations.stream().sorted(Comparator.comparingLong(Violation::time)).toList();
   }
 

@@ -10,6 +10,8 @@ import io.github.kafkak3s.faults.history.Event.Acknowledged;
 import io.github.kafkak3s.faults.history.Event.Consumed;
 import io.github.kafkak3s.faults.history.Event.Disturbance;
 import io.github.kafkak3s.faults.history.Event.Downtime;
+import io.github.kafkak3s.faults.history.Event.Evicted;
+import io.github.kafkak3s.faults.history.Event.EvictionsAllowed;
 import io.github.kafkak3s.faults.history.Event.FaultInjected;
 import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
@@ -18,6 +20,7 @@ import io.github.kafkak3s.faults.history.Event.OffsetSent;
 import io.github.kafkak3s.faults.history.Event.PartitionRead;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
 import io.github.kafkak3s.faults.history.Event.Recovered;
+import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.ReplicaRead;
 import io.github.kafkak3s.faults.history.Event.ReplicasDeclared;
 import io.github.kafkak3s.faults.history.Event.Restarted;
@@ -257,6 +260,41 @@ class CheckerTest {
     events.add(new PauseLimit(promisedFrom * 1000, 30_000));
     writeExceptBetween(pauseStart, pauseEnd);
     assertVerdict(Rule.WRITES, message);
+  }
+
+  /** The limit is 30 s, and Kafka may reject records from second 100 to 200. */
+  @ParameterizedTest
+  @CsvSource({
+    "100, 200,",
+    "80, 220,",
+    "60, 200, paused for 40 s",
+    "100, 240, paused for 40 s",
+    "210, 260, paused for 50 s"
+  })
+  void excusesProducersOnlyWhileRejectionIsAllowed(int pauseStart, int pauseEnd, String message) {
+    events.add(new PauseLimit(0, 30_000));
+    events.add(new RejectionAllowed(100_000, true));
+    events.add(new RejectionAllowed(200_000, false));
+    writeExceptBetween(pauseStart, pauseEnd);
+    assertVerdict(Rule.WRITES, message);
+  }
+
+  @Test
+  void requiresOffsetCommitsWhileRejectionIsAllowed() {
+    events.add(new PauseLimit(0, 30_000));
+    events.add(new RejectionAllowed(0, true));
+    events.add(new OffsetCommitted(1, 0, "plain-0", 7));
+    assertVerdict(Rule.WRITES, History.GROUP);
+  }
+
+  /** The schedule explains evictions on node 2 from time 10 until the recovery at time 20. */
+  @ParameterizedTest
+  @CsvSource({"15, 2,", "15, 3, node-3 has evicted shop/web", "5, 2, node-2", "25, 2, node-2"})
+  void rejectsUnexplainedEviction(long time, int node, String message) {
+    events.add(new EvictionsAllowed(10, 2));
+    events.add(new Recovered(20));
+    events.add(new Evicted(time, node, "shop/web"));
+    assertVerdict(Rule.EVICTIONS, message);
   }
 
   /** One partition takes a write at each interval, and its limit is a minute. */

@@ -6,6 +6,7 @@ import io.github.kafkak3s.faults.history.Event.Disturbance;
 import io.github.kafkak3s.faults.history.Event.FaultInjected;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
 import io.github.kafkak3s.faults.history.Event.PauseLimit;
+import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.Restarted;
 import io.github.kafkak3s.faults.history.History;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
@@ -64,11 +65,40 @@ final class PauseCheck {
   private List<History.Pause> longPausesWithLimit() {
     List<String> abandoned = history.abandonedTargets();
     long losslessUntil = history.losslessUntil();
+    List<RejectionAllowed> rejections = history.all(RejectionAllowed.class);
     return history.pauses().stream()
+        .flatMap(pause -> partsWithoutRejection(pause, rejections).stream())
         .filter(pause -> pause.millis() > LONG_PAUSE_MILLIS)
         .filter(pause -> !WorkloadTopic.PAIR.hasPartition(pause.target()))
         .filter(pause -> !abandoned.contains(pause.target()) || pause.end() < losslessUntil)
         .toList();
+  }
+
+  /** Cuts the times in which Kafka may reject records out of a producer's pause. */
+  private static List<History.Pause> partsWithoutRejection(
+      History.Pause pause, List<RejectionAllowed> rejections) {
+    if (pause.target().equals(History.GROUP)) {
+      return List.of(pause);
+    }
+    List<History.Pause> parts = new ArrayList<>();
+    long start = pause.start();
+    boolean isAllowed = false;
+    for (RejectionAllowed change : rejections) {
+      if (change.time() >= pause.end()) {
+        break;
+      }
+      if (change.time() > start) {
+        if (!isAllowed) {
+          parts.add(new History.Pause(pause.target(), start, change.time()));
+        }
+        start = change.time();
+      }
+      isAllowed = change.allowed();
+    }
+    if (!isAllowed) {
+      parts.add(new History.Pause(pause.target(), start, pause.end()));
+    }
+    return parts;
   }
 
   /** Returns the times in which records were waiting for the group, and its offset did not rise. */

@@ -26,7 +26,9 @@ public enum Rule {
   /** The status goal makes no claim that the history refutes, and reports each recovery. */
   STATUS,
   /** The schedule explains every restart, and an update restarts one pod at a time. */
-  RESTARTS;
+  RESTARTS,
+  /** The kubelet evicts no pod, unless another program has used up its disk. */
+  EVICTIONS;
 
   public String keyword() {
     return name().toLowerCase(Locale.ROOT);

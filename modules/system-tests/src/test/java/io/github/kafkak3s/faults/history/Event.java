@@ -66,6 +66,11 @@ public sealed interface Event {
     public static final long NONE = Long.MAX_VALUE;
   }
 
+  /**
+   * From now on, Kafka may or must not reject records. The consumer group must work in either case.
+   */
+  record RejectionAllowed(long time, boolean allowed) implements Event {}
+
   /** The status goal has finished. */
   record StatusReported(long time, long startedAt, Health health, boolean writable)
       implements Event {
@@ -80,6 +85,12 @@ public sealed interface Event {
 
   /** The schedule explains this many more restarts of each pod on a Kubernetes node. */
   record RestartsAllowed(long time, int node, int count) implements Event {}
+
+  /** The schedule explains evictions on a Kubernetes node, until the next recovery. */
+  record EvictionsAllowed(long time, int node) implements Event {}
+
+  /** The kubelet has evicted a pod of any namespace. */
+  record Evicted(long time, int node, String pod) implements Event {}
 
   /** A pod was replaced, or its main container has restarted. */
   record Restarted(long time, int node, String pod) implements Event {}

@@ -3,7 +3,8 @@ package io.github.kafkak3s.faults.schedule;
 /** The steps of a schedule that are not faults. */
 public enum Action implements Verb {
   REPAIR(NODES),
-  COMMIT("rolling-update|new-topic|revert|upgrade|edits"),
+  BOOT(NODES),
+  COMMIT("rolling-update|new-topic|revert|upgrade|edits|advice"),
   SLEEP(DURATION),
   AWAIT_WRITES(""),
   AWAIT_IN_SYNC(NODES),
@@ -20,6 +21,17 @@ public enum Action implements Verb {
   NO_PROMISE(""),
   ALLOW_LOSS(DURATION),
   NO_WRITES(DURATION),
+  AWAIT_REJECTION(""),
+  AWAIT_RESUMPTION(DURATION),
+
+  LOAD("\\S+ [1-9][0-9]{0,5}[MG]"),
+  START_LOAD("\\S+ (max|[1-9][0-9]{0,5}) [1-9][0-9]{0,5}"),
+  AWAIT_LOAD_RATE("[0-9]{1,6}-[0-9]{1,6}"),
+  STOP_LOAD(""),
+  CANCEL_LOAD(""),
+  BACKUP(""),
+  START_MEASURING(""),
+  MEASURE("[a-z0-9.-]+( [0-9]{1,3}%)?"),
 
   STATUS(""),
   FIRST_PROBLEM(""),
@@ -27,6 +39,7 @@ public enum Action implements Verb {
   TOOL(NODES + " kafka-[a-z-]+ .+"),
   IN_POD(NODES + " .+"),
   ON_NODE(NODES + " .+"),
+  COUNT_RECORDS("\\S+"),
   SH(".+"),
   MVN(".+"),
   FOLLOW_ADVICE(".+"),

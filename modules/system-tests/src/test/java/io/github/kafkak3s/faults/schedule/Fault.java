@@ -22,6 +22,17 @@ public enum Fault implements Verb {
       0,
       "damage $node $arguments",
       ""),
+  SLOW_DISK(
+      " (reads|writes) " + SIZE,
+      Effect.FAILOVER,
+      0,
+      "disk $node slow $arguments",
+      "disk $node fast"),
+  // Kafka crashes until the repair, with the kubelet's growing delays.
+  FAIL_DISK("", Effect.OUTAGE, 8, "disk $node fail", "node $node reboot"),
+  FILL_DISK(
+      " " + SIZE + "( shared)?", Effect.NONE, 0, "disk $node fill $arguments", "disk $node free"),
+  EXHAUST_DISK("( shared)?", Effect.OUTAGE, 8, "disk $node fill 0 $arguments", "disk $node free"),
   CLOCK(" [-+]" + DURATION, Effect.FAILOVER, 2, "clock $node $arguments", "clock $node 0"),
   POD_NETWORK(
       " (all|inbound|large|link [1-3])",

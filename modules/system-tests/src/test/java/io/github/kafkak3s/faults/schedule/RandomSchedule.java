@@ -11,8 +11,18 @@ import java.util.SplittableRandom;
  */
 final class RandomSchedule {
   private static final int INCIDENTS_PER_VERIFICATION = 3;
-  private static final List<Fault> NODE_FAULTS =
-      List.of(Fault.KILL, Fault.PAUSE, Fault.STOP, Fault.POWER_CUT, Fault.HANG, Fault.ISOLATE);
+  private static final List<Fault> NODE_FAULTS = List.of(
+      Fault.KILL,
+      Fault.PAUSE,
+      Fault.STOP,
+      Fault.POWER_CUT,
+      Fault.HANG,
+      Fault.ISOLATE,
+      Fault.FAIL_DISK,
+      Fault.EXHAUST_DISK);
+
+  /** On the lab's disks, this free space is between the brokers' limit and the kubelet's. */
+  private static final String ALMOST_FULL = "2500M";
 
   private final Seed seed;
   private final SplittableRandom random;
@@ -40,11 +50,13 @@ final class RandomSchedule {
       lines.add("");
       maybeCommit();
       sleepUpTo(10);
-      switch (random.nextInt(8)) {
+      switch (random.nextInt(11)) {
         case 0, 1 -> cutAllPower();
         case 2 -> stepClock();
         case 3 -> breakPodNetwork();
         case 4 -> damageDisk();
+        case 5 -> slowDownDisk();
+        case 6 -> fillDisks();
         default -> failOneNode();
       }
       if (incident % INCIDENTS_PER_VERIFICATION == 0 || incident == seed.incidents()) {
@@ -146,6 +158,29 @@ final class RandomSchedule {
         + pick(List.of("all", "inbound", "large", "link " + (node % 3 + 1))));
     sleepUpTo(60);
     lines.addAll(List.of("status", "repair " + node));
+  }
+
+  private void slowDownDisk() {
+    int node = pickNode(false);
+    lines.add("slow-disk " + node + " " + pick(List.of("writes 25", "writes 100", "reads 4M")));
+    maybeCommit();
+    sleepUpTo(60);
+    lines.addAll(List.of("await-writes", "status", "repair " + node));
+  }
+
+  /** Writes continue with one full disk, and are rejected with three. */
+  private void fillDisks() {
+    if (random.nextBoolean()) {
+      int node = pickNode(false);
+      lines.add("fill-disk " + node + " " + ALMOST_FULL);
+      sleepUpTo(60);
+      lines.addAll(List.of("await-writes", "status", "repair " + node));
+      return;
+    }
+    lines.addAll(List.of("fill-disk all " + ALMOST_FULL, "await-rejection"));
+    maybeCommit();
+    sleepUpTo(30);
+    lines.addAll(List.of("status", "repair all", "await-resumption 90s"));
   }
 
   private void damageDisk() {

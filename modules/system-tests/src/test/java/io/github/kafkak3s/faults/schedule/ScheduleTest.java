@@ -42,6 +42,13 @@ class ScheduleTest {
   }
 
   @Test
+  void benchmarkIsValidSchedule() throws IOException {
+    assertEquals(
+        Set.of(Variant.DEFAULT_JIT),
+        Schedule.load("tools/bench/data-volume.txt").variants());
+  }
+
+  @Test
   void pageDescribesEveryVerb() throws IOException {
     String page = Files.readString(CaseFiles.repositoryRoot().resolve("tools/lab/fault-test.md"));
     Stream.<Verb>concat(Stream.of(Action.values()), Stream.of(Fault.values()))
@@ -79,6 +86,9 @@ class ScheduleTest {
         "sleep 10",
         "clock 1 30d",
         "pod-network 1 link",
+        "slow-disk 1 25",
+        "fill-disk 1 0",
+        "load big",
         "commit all",
         "verify now"
       })
@@ -126,8 +136,8 @@ class ScheduleTest {
       chosen.add(Schedule.load("seed-" + seed).variants());
     }
     assertTrue(chosen.contains(Set.<Variant>of()));
-    Stream.of(Variant.values())
-        .forEach(variant -> assertTrue(chosen.contains(Set.of(variant)), variant::keyword));
+    Variant.RANDOM.forEach(
+        variant -> assertTrue(chosen.contains(Set.of(variant)), variant::keyword));
   }
 
   @Test
@@ -164,13 +174,13 @@ class ScheduleTest {
       String manual = Schedule.load("seed-" + seed + "+manual-recovery").text();
       assertFalse(
           manual.matches("(?s).*(repair !.|hang .(\ncommit \\S+)?)\nawait-writes.*"), manual);
-      assertFalse(manual.matches("(?s).*repair all\n(?!follow-advice).*"), manual);
+      assertFalse(manual.matches("(?s).*repair all\n(?!follow-advice|await-resumption).*"), manual);
       assertFalse(manual.contains("allow-loss"), manual);
     }
   }
 
   @Test
-  void randomSchedulesFailOneNodeAtATimeOrCutAllPower() throws IOException {
+  void randomSchedulesFailOneNodeAtATimeOrAllAlike() throws IOException {
     Set<Fault> used = EnumSet.noneOf(Fault.class);
     for (int seed = 0; seed < 200; seed++) {
       Schedule schedule = Schedule.load("seed-" + seed);
@@ -189,7 +199,7 @@ class ScheduleTest {
           assertNotEquals(PauseLimit.NONE, active.pauseLimitMillis(), schedule.text());
         } else if (step.verb() == Action.AWAIT_IN_SYNC || step.verb() == Action.VERIFY) {
           assertEquals(List.of(), active.all(), schedule.text());
-          incident.removeIf(each -> each.text().matches("(power-cut|stop) all"));
+          incident.removeIf(each -> each.text().matches("(power-cut|stop|fill-disk) all.*"));
           assertTrue(
               incident.stream()
                       .flatMap(each -> each.nodes().stream())

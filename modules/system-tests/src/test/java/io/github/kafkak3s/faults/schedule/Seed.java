@@ -49,7 +49,7 @@ record Seed(long number, Set<Variant> variants, int incidents) {
   private static Set<Variant> randomVariants(long number) {
     SplittableRandom random = new SplittableRandom(~number);
     Set<Variant> variants = EnumSet.noneOf(Variant.class);
-    for (Variant variant : Variant.values()) {
+    for (Variant variant : Variant.RANDOM) {
       if (random.nextInt(3) == 0) {
         variants.add(variant);
       }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.faults.schedule;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -14,7 +15,15 @@ public enum Variant {
   /** Each node runs a controller pod and a broker pod. */
   DEDICATED,
   /** The workload also writes to a topic with two replicas. */
-  TWO_REPLICAS;
+  TWO_REPLICAS,
+  /** The brokers have the optimizing JIT compiler, without which TLS is too slow for a load. */
+  DEFAULT_JIT,
+  /** The volumes share the kubelet's file system, and Kafka applies retention within seconds. */
+  SHARED_DISK;
+
+  /** The variants that a seed chooses from. Most disk faults do not hit a shared disk. */
+  static final List<Variant> RANDOM =
+      List.of(NO_SYNC, MANUAL_RECOVERY, TWO_DISKS, DEDICATED, TWO_REPLICAS);
 
   public String keyword() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -9,6 +9,9 @@ public sealed interface Verb permits Action, Fault {
 
   String DURATION = "[0-9]{1,5}[smhd]";
 
+  /** A pattern for a positive number with an optional binary unit, such as {@code 3500M}. */
+  String SIZE = "[1-9][0-9]{0,5}[KMG]?";
+
   String name();
 
   /** Returns the regular expression that the arguments must match. */

@@ -11,6 +11,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -52,6 +53,11 @@ final class KafkaClients {
 
   KafkaProducer<String, String> producer(Map<String, String> settings) {
     return new KafkaProducer<>(with(settings), new StringSerializer(), new StringSerializer());
+  }
+
+  KafkaProducer<byte[], byte[]> byteProducer(Map<String, String> settings) {
+    return new KafkaProducer<>(
+        with(settings), new ByteArraySerializer(), new ByteArraySerializer());
   }
 
   KafkaConsumer<String, String> consumer(Map<String, String> settings) {
