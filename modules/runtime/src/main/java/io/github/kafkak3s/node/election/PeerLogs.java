@@ -15,7 +15,11 @@ public final class PeerLogs {
     /** The broker is running, or waits briefly for the logs of other brokers. */
     LOADED,
     /** The broker waits for another broker to lead. */
-    HANDING_OVER
+    HANDING_OVER;
+
+    public boolean hasLoadedLogs() {
+      return this == LOADED || this == HANDING_OVER;
+    }
   }
 
   public static final PeerLogs ABSENT = new PeerLogs(Phase.ABSENT, false, Map.of());
@@ -42,7 +46,7 @@ public final class PeerLogs {
     return partition.topicId() + "/" + partition.partition();
   }
 
-  Phase phase() {
+  public Phase phase() {
     return phase;
   }
 
@@ -52,8 +56,7 @@ public final class PeerLogs {
 
   /** Returns the whole log, or empty if the broker has not loaded it. */
   Optional<ReplicaLog> loadedLog(TopicIdPartition partition) {
-    boolean isLoaded = phase == Phase.LOADED || phase == Phase.HANDING_OVER;
-    return isLoaded ? knownPartOf(partition) : Optional.empty();
+    return phase.hasLoadedLogs() ? knownPartOf(partition) : Optional.empty();
   }
 
   /** Returns the whole log if it is loaded, and otherwise its committed part. */

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -21,6 +24,11 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class ElectionRequest {
   private static final Duration LIFETIME = Duration.ofMinutes(2);
+
+  /** Outlasts a long garbage collection, or the restart of a held container. */
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final long RETRY_MILLIS = 500;
 
   private final Path file;
   private final OtherBrokers brokers;
@@ -54,11 +62,9 @@ final class ElectionRequest {
       throws IOException, ExecutionException, InterruptedException {
     if (isNew()) {
       deferred = offline.stream().map(PartitionState::id).collect(Collectors.toSet());
-      held = brokers
-          .query(offline.stream()
-              .flatMap(partition -> partition.offlineReplicas().stream())
-              .collect(Collectors.toSet()))
-          .values();
+      held = queryPatiently(offline.stream()
+          .flatMap(partition -> partition.offlineReplicas().stream())
+          .collect(Collectors.toSet()));
       expiryNanos = System.nanoTime() + LIFETIME.toNanos();
       Files.delete(file);
     }
@@ -67,5 +73,21 @@ final class ElectionRequest {
         .collect(Collectors.toList());
     deferred = elections.electBestRunning(requested, held);
     return requested;
+  }
+
+  /** Repeats the query of a silent agent, because an absent broker's records may be discarded. */
+  private Collection<PeerLogs> queryPatiently(Set<Integer> offlineBrokers)
+      throws InterruptedException {
+    long startNanos = System.nanoTime();
+    Map<Integer, PeerLogs> peers = new HashMap<>();
+    Set<Integer> silent = new HashSet<>(offlineBrokers);
+    while (true) {
+      peers.putAll(brokers.query(silent));
+      silent.removeIf(broker -> peers.get(broker).phase() != PeerLogs.Phase.ABSENT);
+      if (silent.isEmpty() || System.nanoTime() - startNanos >= PATIENCE.toNanos()) {
+        return peers.values();
+      }
+      Thread.sleep(RETRY_MILLIS);
+    }
   }
 }

@@ -28,11 +28,10 @@ final class LogEndsPage {
   private LogEndsPage() {}
 
   static String format(Phase phase, Map<String, ReplicaLog> logs) {
-    boolean isLoaded = phase == Phase.LOADED || phase == Phase.HANDING_OVER;
     StringBuilder page = new StringBuilder(phase + "\n");
     logs.forEach((key, log) -> {
       page.append(key).append(' ').append(log.highWatermark()).append(' ');
-      if (isLoaded) {
+      if (phase.hasLoadedLogs()) {
         page.append(log.endOffset()).append(' ');
       }
       page.append(log.lastEpoch()).append('\n');

@@ -36,7 +36,12 @@ final class DiskVerifier {
 
   /** Fails if a disk is offline, because Kafka no longer lists the logs of that disk. */
   void requireAllDisksOnline() throws IOException {
-    if (context.node().isBroker() && !KafkaGauges.offlineLogDirectories().equals(Optional.of(0L))) {
+    if (!context.node().isBroker()) {
+      return;
+    }
+    long offline = KafkaGauges.offlineLogDirectories()
+        .orElseThrow(() -> new IOException("Kafka does not report whether its disks are online"));
+    if (offline > 0) {
       throw new IOException("A log directory is offline, so its replicas cannot be verified");
     }
   }
