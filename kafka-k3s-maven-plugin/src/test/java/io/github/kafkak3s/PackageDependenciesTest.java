@@ -162,7 +162,9 @@ class PackageDependenciesTest {
               "java.lang.reflect..", "javax.management..", "kafka..", "scala..", "com.yammer..")
           .or(JavaClass.Predicates.resideInAPackage("org.apache.kafka..")
               .and(JavaClass.Predicates.resideOutsideOfPackages(
-                  "org.apache.kafka.common..", "org.apache.kafka.clients.."))))
+                  "org.apache.kafka.common..",
+                  "org.apache.kafka.clients..",
+                  "org.apache.kafka.server.authorizer"))))
       .orShould()
       .callMethod(Class.class, "forName", String.class)
       .orShould()

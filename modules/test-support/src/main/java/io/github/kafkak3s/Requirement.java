@@ -23,6 +23,8 @@ public enum Requirement {
   BUSYBOX(program("busybox")),
   CHROMIUM(program("chromium")),
   DASH(program("dash")),
+  /** A client on librdkafka, which only tests on request use. */
+  KCAT(optional("kcat is not on the PATH", () -> Executables.find("kcat").isPresent())),
   KUBECTL(program("kubectl")),
   NODE(program("node")),
   PROMTOOL(program("promtool")),

@@ -96,7 +96,7 @@ public final class Main {
 
   private static String runWithoutVolumes(String command, Settings settings, Report report)
       throws IOException, ExecutionException, InterruptedException {
-    Restic restic = new Restic(settings, List.of(), report);
+    Restic restic = new Restic(settings, Restic.SpaceCheck.NONE, report);
     switch (command) {
       case "prune":
         FirstRepository.createIfNeeded(settings, restic, report, CONNECT_TIMEOUT);

@@ -20,8 +20,11 @@ import io.github.kafkak3s.node.peers.PeerAddresses;
 import io.github.kafkak3s.node.recovery.LeaderRecovery;
 import io.github.kafkak3s.node.recovery.ShortLogGuard;
 import io.github.kafkak3s.node.scrub.DiskChecks;
+import io.github.kafkak3s.node.space.SpaceGuard;
+import io.github.kafkak3s.node.start.StartProgress;
 import io.github.kafkak3s.node.tasks.Hooks;
 import io.github.kafkak3s.node.tasks.TaskRunner;
+import io.github.kafkak3s.node.usage.ServiceReport;
 import io.github.kafkak3s.program.admin.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,6 +80,12 @@ public final class NodeAgent {
     if (Boolean.getBoolean("kafka-k3s.producerIdLimit")) {
       limitProducerIds();
     }
+    if (Boolean.getBoolean("kafka-k3s.startProgress")) {
+      tasks.add("start-progress", 0, StartProgress.PAUSE_MILLIS, new StartProgress(context)::run);
+    }
+    if (Boolean.getBoolean("kafka-k3s.spaceGuard") && node.isBroker()) {
+      rejectWritesOnFullDisks();
+    }
     if (Boolean.getBoolean("kafka-k3s.peerChecks")) {
       probeNetwork();
       verifyAndRepairDisks();
@@ -86,6 +95,7 @@ public final class NodeAgent {
     if (!context.brokers().isEmpty()) {
       electLeadersAndHoldBackShortLogs();
       TransactionMarkers.keepForOfflinePartitions(hooks.expect("transaction-markers"));
+      measureService();
     }
     reportOwnState();
     ReadinessAgent.addTasks(tasks, node, statusFile, context.reports(), context.view());
@@ -132,6 +142,7 @@ public final class NodeAgent {
   private void shutDownWhenDiskHangs() {
     DiskWatchdog watchdog = new DiskWatchdog(node, context.view());
     context.reports().addUsage(watchdog::report);
+    startChecks.add(watchdog::logFailingDisks);
     for (DiskProbe probe : watchdog.probes()) {
       tasks.add("disk-probe", DiskProbe.PAUSE_MILLIS, probe::run);
     }
@@ -146,6 +157,20 @@ public final class NodeAgent {
     tasks.add("producer-id-limit", ProducerIdLimit.PAUSE_MILLIS, limit::run);
   }
 
+  private void rejectWritesOnFullDisks() {
+    SpaceGuard guard = new SpaceGuard(context, hooks.expect("space-guard"));
+    tasks.add("disk-space", SpaceGuard.PAUSE_MILLIS, guard::decide);
+    tasks.add("peer-disk-space", SpaceGuard.PAUSE_MILLIS, guard::readPeers);
+    tasks.add("rejected-producers", SpaceGuard.PAUSE_MILLIS, guard::releaseProducers);
+    tasks.add("retention-preview", SpaceGuard.PREVIEW_PAUSE_MILLIS, guard::previewRetention);
+  }
+
+  private void measureService() {
+    ServiceReport report = new ServiceReport();
+    report.publishTo(context.reports());
+    tasks.add("service-report", ServiceReport.PAUSE_MILLIS, report::run);
+  }
+
   private void probeNetwork() {
     if (AgentPort.number().isPresent()) {
       tasks.add("network-probes", NetworkProbes.PAUSE_MILLIS, NetworkProbes.createTask(context));
@@ -155,7 +180,7 @@ public final class NodeAgent {
   private void verifyAndRepairDisks() {
     DiskChecks checks = new DiskChecks(context);
     tasks.add(
-        "scrubber", DiskChecks.SCRUB_START_MILLIS, DiskChecks.SCRUB_RETRY_MILLIS, checks::scrub);
+        "scrubber", DiskChecks.SCRUB_START_MILLIS, DiskChecks.SCRUB_PAUSE_MILLIS, checks::scrub);
     tasks.add("peer-requests", DiskChecks.PEER_PAUSE_MILLIS, checks::servePeers);
     tasks.add("replica-commands", DiskChecks.COMMAND_PAUSE_MILLIS, checks::serveCommands);
     startChecks.add(checks.guard()::awaitIntactSnapshot);

@@ -57,7 +57,7 @@ class FirstRepositoryTest {
     tree.put("restic", ResticScript.write(directory));
     Settings withoutBrokers = new Settings(tree, Map.of());
     Report report = new Report(directory.resolve("report"), "", System.out);
-    Restic restic = new Restic(withoutBrokers, List.of(), report);
+    Restic restic = new Restic(withoutBrokers, Restic.SpaceCheck.NONE, report);
 
     RepositoryException failure = assertThrows(
         RepositoryException.class,

@@ -52,7 +52,7 @@ class MaintenanceTest {
     tree.put("repository", directory.resolve("repository"));
     settings = new Settings(tree, Map.of());
     Report report = new Report(directory.resolve("report"), "", new PrintStream(log, true, UTF_8));
-    restic = new Restic(settings, List.of(), report, Duration.ofSeconds(1));
+    restic = new Restic(settings, Restic.SpaceCheck.NONE, report, Duration.ofSeconds(1));
     maintenance = new Maintenance(restic, settings, report);
     restic.createRepository();
   }

@@ -63,7 +63,7 @@ public final class Backup {
     this.broker = broker;
     this.disks = disks;
     this.report = report;
-    this.restic = new Restic(settings, disks, report);
+    this.restic = new Restic(settings, () -> Disk.requireRoomForBackup(disks), report);
     this.ledger = new BackupLedger(settings.clientConfig());
     this.history = new History(admin, settings, ledger, restic, report);
     this.stateFile = disks.get(0).workDirectory().resolve("previous-backup.properties");

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup.job;
 
+import io.github.kafkak3s.program.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
  */
 public final class Disk {
   /**
-   * The percentage of a volume below which a Job stops. A broker exits if its disk is full, and K3s
-   * evicts pods when 5% are free.
+   * The percentage of a volume below which a restore stops. A broker exits if its disk is full, and
+   * K3s evicts pods when 5% are free.
    */
   private static final int RESERVED_PERCENT = 10;
 
@@ -85,13 +86,37 @@ public final class Disk {
     return list(logDirectory).stream().anyMatch(each -> each.toString().endsWith("-delete"));
   }
 
-  public void requireReservedSpaceFree() throws BackupException {
-    if (spareBytes() < 0) {
-      throw new BackupException(
-          FailureKind.NO_ROOM,
-          "Less than " + RESERVED_PERCENT + "% of the disk " + volume
-              + " is free. Stopped to keep the broker running. Free space or enlarge the disk.");
+  /**
+   * Fails shortly before the kubelet would evict pods. A backup only keeps deleted segments on the
+   * disk, and must still work while the brokers reject writes.
+   */
+  public static void requireRoomForBackup(List<Disk> disks) throws BackupException {
+    for (Disk disk : disks) {
+      DiskSpace space = DiskSpace.of(disk.volume);
+      if (!hasRoomForBackup(space)) {
+        throw noRoom(
+            "The disk " + disk.volume + " has only " + (space.free() >> 20) + " MiB free.");
+      }
     }
+  }
+
+  static boolean hasRoomForBackup(DiskSpace space) {
+    return space.free() >= space.evictionLimit() + space.margin() / 4;
+  }
+
+  public static void requireRoomForRestore(List<Disk> disks) throws BackupException {
+    for (Disk disk : disks) {
+      if (disk.spareBytes() < 0) {
+        throw noRoom(
+            "Less than " + RESERVED_PERCENT + "% of the disk " + disk.volume + " is free.");
+      }
+    }
+  }
+
+  private static BackupException noRoom(String reason) {
+    return new BackupException(
+        FailureKind.NO_ROOM,
+        reason + " Stopped to keep the broker running. Free space or enlarge the disk.");
   }
 
   /**

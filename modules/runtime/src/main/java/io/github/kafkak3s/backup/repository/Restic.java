@@ -3,7 +3,6 @@ package io.github.kafkak3s.backup.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.github.kafkak3s.backup.job.BackupException;
-import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.FailureKind;
 import io.github.kafkak3s.backup.job.Report;
 import io.github.kafkak3s.backup.job.RepositoryException;
@@ -51,19 +50,26 @@ public final class Restic {
   private static final int MAX_ERROR_LINES = 3;
   private static final int MAX_IDS_PER_COMMAND = 1_000;
 
+  /** Stops restic, by throwing, when a disk is nearly full. */
+  public interface SpaceCheck {
+    /** For a Job that mounts no disk of a broker. */
+    SpaceCheck NONE = () -> {};
+
+    void run() throws BackupException;
+  }
+
   private final Settings settings;
-  private final List<Disk> disks;
+  private final SpaceCheck spaceCheck;
   private final Report report;
   private final Duration lockTimeout;
 
-  /** Creates a runner that stops restic when one of the given disks is nearly full. */
-  public Restic(Settings settings, List<Disk> disks, Report report) {
-    this(settings, disks, report, LOCK_TIMEOUT);
+  public Restic(Settings settings, SpaceCheck spaceCheck, Report report) {
+    this(settings, spaceCheck, report, LOCK_TIMEOUT);
   }
 
-  public Restic(Settings settings, List<Disk> disks, Report report, Duration lockTimeout) {
+  public Restic(Settings settings, SpaceCheck spaceCheck, Report report, Duration lockTimeout) {
     this.settings = settings;
-    this.disks = disks;
+    this.spaceCheck = spaceCheck;
     this.report = report;
     this.lockTimeout = lockTimeout;
   }
@@ -270,9 +276,7 @@ public final class Restic {
       process.getOutputStream().close();
       Instant deadline = Instant.now().plus(timeout);
       while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
-        for (Disk disk : disks) {
-          disk.requireReservedSpaceFree();
-        }
+        spaceCheck.run();
         if (Instant.now().isAfter(deadline)) {
           throw new RepositoryException(
               FailureKind.REPOSITORY, unreachableRepositoryMessage() + readLastLines(errors));

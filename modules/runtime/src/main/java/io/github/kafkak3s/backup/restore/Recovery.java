@@ -45,8 +45,8 @@ public final class Recovery {
       return;
     }
     BackupLedger ledger = Requests.openLedger(admin, settings, report);
-    History history =
-        new History(admin, settings, ledger, new Restic(settings, List.of(), report), report);
+    History history = new History(
+        admin, settings, ledger, new Restic(settings, Restic.SpaceCheck.NONE, report), report);
     Optional<Snapshot> predecessor;
     try {
       predecessor = history.findPredecessor(history.openRepository());

@@ -69,7 +69,7 @@ public final class Restore {
     this.ledger = ledger;
     this.disks = disks;
     this.report = report;
-    this.restic = new Restic(settings, disks, report);
+    this.restic = new Restic(settings, () -> Disk.requireRoomForRestore(disks), report);
     this.progress = new RestoreProgress(ledger, settings);
     this.retention = new Retention(admin, settings, ledger);
     this.restoresAll = settings.topicsToRestore().isEmpty();

@@ -48,6 +48,11 @@ public final class AbandonedBackupLinks {
     }
   }
 
+  /** Returns the directory with a backup's links to the segments of a log directory, if any. */
+  public static Optional<Path> findLinks(Path logDirectory) {
+    return findWorkDirectory(logDirectory).map(work -> work.resolve(LINKS)).filter(Files::exists);
+  }
+
   /** Finds the backup's work directory, which is at the root of a log directory's volume. */
   private static Optional<Path> findWorkDirectory(Path logDirectory) {
     return Stream.iterate(logDirectory.getParent(), parent -> parent != null, Path::getParent)

@@ -1,8 +1,11 @@
 package io.github.kafkak3s.node.disk;
 
+import io.github.kafkak3s.program.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -16,6 +19,8 @@ public final class DiskProbe {
   public static final long PAUSE_MILLIS = 2_000;
   static final String FILE_NAME = "disk-probe";
 
+  private static final long MIN_FREE_BYTES = 16L << 20;
+
   private final Path file;
   private final long[] recentMillis = new long[9];
   private int next;
@@ -24,6 +29,8 @@ public final class DiskProbe {
   /** The start of the running probe, or null between two probes. */
   private volatile Long startNanos;
 
+  private volatile boolean isFailing;
+
   DiskProbe(Path logDirectory) {
     this.file = logDirectory.resolve(FILE_NAME);
   }
@@ -31,15 +38,35 @@ public final class DiskProbe {
   /** Runs one probe, and returns the milliseconds until the next. A failed write is not a hang. */
   public long run() throws IOException {
     startNanos = System.nanoTime();
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      channel.write(ByteBuffer.allocate(1));
-      channel.force(false);
+    try {
+      write();
     } finally {
       recordDuration(waitMillis());
       startNanos = null;
     }
     return PAUSE_MILLIS;
+  }
+
+  /** Writes without recording the duration, so any thread may call it. */
+  void write() throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      channel.write(ByteBuffer.allocate(1));
+      channel.force(false);
+      isFailing = false;
+    } catch (AccessDeniedException | NoSuchFileException e) {
+      throw e;
+    } catch (IOException e) {
+      // Java has no exception type for a full disk.
+      DiskSpace space = DiskSpace.of(file.getParent());
+      isFailing = space.total() == 0 || space.free() > MIN_FREE_BYTES;
+      throw e;
+    }
+  }
+
+  /** Returns whether the last write has failed, although the disk is accessible and has room. */
+  boolean isFailing() {
+    return isFailing;
   }
 
   private void recordDuration(long millis) {

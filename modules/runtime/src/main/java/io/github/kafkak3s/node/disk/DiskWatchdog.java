@@ -70,6 +70,25 @@ public final class DiskWatchdog {
     values.put(
         "disk.syncMillis",
         probes.stream().mapToLong(DiskProbe::medianMillis).max().orElse(0));
+    if (probes.stream().anyMatch(DiskProbe::isFailing)) {
+      values.put("disk.failing", 1L);
+    }
+  }
+
+  /**
+   * Logs a disk that fails at the start. Kafka would only report a missing or damaged file, and
+   * exit before the first usage report.
+   */
+  public void logFailingDisks() {
+    for (DiskProbe probe : probes) {
+      try {
+        probe.write();
+      } catch (IOException e) {
+        if (probe.isFailing()) {
+          System.out.println(node.pod() + " cannot write to its disk: " + e);
+        }
+      }
+    }
   }
 
   private long waitMillis() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -51,14 +52,7 @@ public final class PartitionLog {
     if (manager == null) {
       return List.of();
     }
-    Object logs = call(manager, "allLogs");
-    if (logs instanceof Iterable) {
-      return (Iterable<?>) logs;
-    }
-    // Before Kafka 4.4, the class is written in Scala.
-    return (Iterable<?>) access(() -> load("scala.collection.JavaConverters")
-        .getMethod("asJavaIterable", load("scala.collection.Iterable"))
-        .invoke(null, logs));
+    return Reflection.asIterable(call(manager, "allLogs"));
   }
 
   /** Returns the logs of this broker that are {@linkplain #isCurrent current}. */
@@ -136,9 +130,29 @@ public final class PartitionLog {
    * Makes Kafka read each segment's age now, so that later damage to a time index cannot change it.
    */
   public void cacheSegmentAges() {
-    for (Object segment : (Collection<?>) call(log, "logSegments")) {
-      call(segment, "largestTimestamp");
-    }
+    segments().forEach(segment -> call(segment, "largestTimestamp"));
+  }
+
+  /** Returns the largest time by which retention judges a segment with records, or 0 if none. */
+  public long newestTimestamp() {
+    return segments().stream()
+        .filter(segment -> sizeOf(segment) > 0)
+        .mapToLong(segment -> (Long) call(segment, "largestTimestamp"))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns the bytes in each segment, oldest first. */
+  public List<Long> segmentSizes() {
+    return segments().stream().map(PartitionLog::sizeOf).collect(Collectors.toList());
+  }
+
+  private Collection<?> segments() {
+    return (Collection<?>) call(log, "logSegments");
+  }
+
+  private static long sizeOf(Object segment) {
+    return ((Number) call(segment, "size")).longValue();
   }
 
   public static long countProducerIds(List<PartitionLog> logs) {
@@ -185,7 +199,7 @@ public final class PartitionLog {
 
   /** Starts a new segment, unless the active segment is empty. */
   public void roll() {
-    if (((Number) call(call(log, "activeSegment"), "size")).longValue() == 0) {
+    if (sizeOf(call(log, "activeSegment")) == 0) {
       return;
     }
     if (Stream.of(log.getClass().getMethods())

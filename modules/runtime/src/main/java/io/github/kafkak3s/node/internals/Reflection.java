@@ -35,6 +35,16 @@ final class Reflection {
     return access(() -> Class.forName(className));
   }
 
+  /** Converts a collection of Java or of Scala. Kafka is moving its classes from Scala to Java. */
+  static Iterable<?> asIterable(Object collection) {
+    if (collection instanceof Iterable) {
+      return (Iterable<?>) collection;
+    }
+    return (Iterable<?>) access(() -> load("scala.collection.JavaConverters")
+        .getMethod("asJavaIterable", load("scala.collection.Iterable"))
+        .invoke(null, collection));
+  }
+
   /** Returns the object of a class to which a gauge refers. */
   static Object findOwner(Object gauge, String simpleClassName) {
     return access(() -> findOwner(gauge, "." + simpleClassName, MAX_DEPTH))

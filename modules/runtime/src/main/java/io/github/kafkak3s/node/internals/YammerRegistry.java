@@ -27,19 +27,50 @@ final class YammerRegistry {
         .invoke(null));
   }
 
-  /** Returns a gauge, or empty if Kafka has not created it. */
-  static Optional<Object> findGauge(String group, String type, String name) {
-    String beanName = group + ":type=" + type + ",name=" + name;
+  private static Map<?, ?> allMetrics() {
+    return (Map<?, ?>) call(registry(), "allMetrics");
+  }
+
+  /** Looks up a metric by its name in JMX, which is the only part of a key that is compared. */
+  private static Optional<Object> find(String beanName) {
     Object key = access(() -> load(PACKAGE + "MetricName")
         .getConstructor(String.class, String.class, String.class, String.class, String.class)
-        .newInstance(group, type, name, null, beanName));
-    return Optional.ofNullable(((Map<?, ?>) call(registry(), "allMetrics")).get(key));
+        .newInstance("", "", "", null, beanName));
+    return Optional.ofNullable(allMetrics().get(key));
+  }
+
+  /** Returns a gauge, or empty if Kafka has not created it. */
+  static Optional<Object> findGauge(String group, String type, String name) {
+    return find(group + ":type=" + type + ",name=" + name);
   }
 
   static Optional<Long> readGauge(String group, String type, String name) {
-    return findGauge(group, type, name)
-        .map(gauge -> access(() -> load(PACKAGE + "Gauge").getMethod("value").invoke(gauge)))
-        .map(value -> ((Number) value).longValue());
+    return findGauge(group, type, name).map(YammerRegistry::valueOf);
+  }
+
+  private static long valueOf(Object gauge) {
+    return ((Number) access(() -> load(PACKAGE + "Gauge").getMethod("value").invoke(gauge)))
+        .longValue();
+  }
+
+  /** Returns the sum of the gauges that have a name, with any tags. */
+  static long sumGauges(String beanName) {
+    return allMetrics().entrySet().stream()
+        .filter(metric -> metric.getKey().toString().startsWith(beanName))
+        .mapToLong(metric -> valueOf(metric.getValue()))
+        .sum();
+  }
+
+  /** Returns the events of a meter, a histogram or a timer, or 0 if Kafka has not created it. */
+  static long readCount(String beanName) {
+    return find(beanName).map(metric -> (Long) call(metric, "count")).orElse(0L);
+  }
+
+  /** Returns the total of a histogram or a timer, or 0 if Kafka has not created it. */
+  static long readSum(String beanName) {
+    return find(beanName)
+        .map(metric -> Math.round((Double) call(metric, "sum")))
+        .orElse(0L);
   }
 
   /** Calls a listener once, in the thread that creates the first metric of a type. */

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 /** Connects the parts that verify and repair a Kafka node's files, and publishes their results. */
 public final class DiskChecks {
   public static final long SCRUB_START_MILLIS = 5_000;
-  public static final long SCRUB_RETRY_MILLIS = 60_000;
+  public static final long SCRUB_PAUSE_MILLIS = 60_000;
   public static final long PEER_PAUSE_MILLIS = 3_000;
   public static final long COMMAND_PAUSE_MILLIS = 1_000;
 
@@ -50,7 +50,7 @@ public final class DiskChecks {
 
   /** Verifies the files if a pass is due, and returns the milliseconds until the next run. */
   public long scrub() throws IOException, InterruptedException {
-    return scrubber.runIfDue() ? SCRUB_RETRY_MILLIS : SCRUB_START_MILLIS;
+    return scrubber.runIfDue() ? SCRUB_PAUSE_MILLIS : SCRUB_START_MILLIS;
   }
 
   /** Carries out the other agents' requests, and returns the milliseconds until the next run. */

@@ -1,0 +1,175 @@
+package io.github.kafkak3s.space;
+
+import io.github.kafkak3s.Polling;
+import io.github.kafkak3s.Tmpfs;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.node.SpaceGuardWithAcls;
+import io.github.kafkak3s.node.SpaceGuardWithoutAcls;
+import io.github.kafkak3s.node.common.AgentPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * One broker with the space guard, on a small disk of its own. It advertises its IP address, so
+ * that clients can run in the test's JVM.
+ */
+public final class GuardedBroker implements AutoCloseable {
+  /** Writes are rejected below a tenth of this size. */
+  private static final int DISK_MEBIBYTES = 400;
+
+  private static final int AGENT_PORT = 9309;
+  static final int CLIENT_PORT = 9092;
+
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka, namespace: kafka}
+      spec:
+        version: %s
+        nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
+        config:
+          log.retention.check.interval.ms: 1000
+          log.initial.task.delay.ms: 0
+          log.segment.delete.delay.ms: 0
+          offsets.topic.num.partitions: 1
+          transaction.state.log.num.partitions: 1
+      """;
+
+  /** The authorizers that a generated broker can have. */
+  public enum Access {
+    WITHOUT_ACLS,
+    /** A topic without ACLs is open to all. */
+    WITH_ACLS
+  }
+
+  private final GeneratedCluster cluster;
+  private final Tmpfs disk = new Tmpfs();
+
+  private GuardedBroker(GeneratedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  public static GuardedBroker start(String release, Access access) throws Exception {
+    GuardedBroker broker =
+        new GuardedBroker(GeneratedCluster.of(release, KAFKA_YAML.formatted(release)));
+    try {
+      broker.boot(access);
+      return broker;
+    } catch (Exception | AssertionError e) {
+      broker.close();
+      throw e;
+    }
+  }
+
+  private void boot(Access access) throws Exception {
+    disk.mount(volume(), DISK_MEBIBYTES);
+    BareNode node = node();
+    cluster.formatDisk("kafka-0");
+    Class<?> authorizer =
+        access == Access.WITH_ACLS ? SpaceGuardWithAcls.class : SpaceGuardWithoutAcls.class;
+    String listeners = node.options().get("advertised.listeners");
+    node.configure(node.options()
+        .with("advertised.listeners", listeners.replaceAll("//[^:]+", "//" + node.address()))
+        .with("authorizer.class.name", authorizer.getName())
+        .with("allow.everyone.if.no.acl.found", "true"));
+    Files.writeString(
+        node.directory().resolve("format.policy"), "broker.0=" + node.address() + ":9091\n");
+    node.configureJvm(
+        node.agentJvmOption() + " -Dkafka-k3s.spaceGuard=true -Dkafka-k3s.startProgress=true");
+    node.addVariable("USAGE_PORT", Integer.toString(AGENT_PORT));
+    GeneratedCluster.awaitReady(node.start());
+    leaveFree(80, "other-program");
+  }
+
+  public GeneratedCluster cluster() {
+    return cluster;
+  }
+
+  public BareNode node() {
+    return cluster.node("kafka-0");
+  }
+
+  private Path volume() throws IOException {
+    return cluster.volumeDirectory("kafka-0");
+  }
+
+  private void leaveFree(int mebibytes, String fileName) throws IOException {
+    long bytes = volume().toFile().getUsableSpace() - ((long) mebibytes << 20);
+    Process process = new ProcessBuilder(
+            "fallocate", "-l", Long.toString(bytes), volume().resolve(fileName).toString())
+        .inheritIO()
+        .start();
+    if (process.onExit().join().exitValue() != 0) {
+      throw new IOException("Cannot fill " + volume());
+    }
+  }
+
+  /** Fills the disk with another program's file, and waits until writes are rejected. */
+  void fillDisk() throws IOException {
+    leaveFree(30, "filler");
+    awaitRejecting(true);
+  }
+
+  void freeDisk() throws IOException {
+    Files.delete(volume().resolve("filler"));
+    awaitRejecting(false);
+  }
+
+  public void awaitRejecting(boolean isExpected) {
+    Polling.until("rejecting writes is " + isExpected, () -> isRejecting() == isExpected);
+  }
+
+  public boolean isRejecting() throws IOException {
+    return metrics().contains("\nkafka_node_writes_rejected 1\n");
+  }
+
+  String metrics() throws IOException {
+    return AgentPort.get(node().address(), AGENT_PORT, "", 60_000);
+  }
+
+  String bootstrapServer() {
+    return node().address() + ":" + CLIENT_PORT;
+  }
+
+  Map<String, Object> clientConfig(Map<String, ?> settings) {
+    Map<String, Object> config = new HashMap<>(settings);
+    config.put("bootstrap.servers", bootstrapServer());
+    return config;
+  }
+
+  Admin admin() {
+    return Admin.create(clientConfig(Map.of()));
+  }
+
+  public KafkaProducer<String, String> producer(Map<String, ?> settings) {
+    return new KafkaProducer<>(
+        clientConfig(settings), new StringSerializer(), new StringSerializer());
+  }
+
+  public void createTopic(String name, int partitions, Map<String, String> config)
+      throws ExecutionException, InterruptedException {
+    try (Admin admin = admin()) {
+      admin
+          .createTopics(List.of(new NewTopic(name, partitions, (short) 1).configs(config)))
+          .all()
+          .get();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (cluster) {
+      disk.close();
+    }
+  }
+}
