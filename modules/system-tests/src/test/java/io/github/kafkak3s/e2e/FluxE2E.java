@@ -70,7 +70,7 @@ class FluxE2E {
     });
   }
 
-  /** Follows "If all disks are full" in docs/replace-a-disk.md, when Flux has been evicted. */
+  /** Follows "If all brokers have stopped" in docs/full-disks.md, when Flux has been evicted. */
   @Test
   @Order(35)
   void startsClusterThatKubectlHasStopped() {

@@ -82,6 +82,7 @@ public record Status(
     BackupStatus backups = new BackupStatus(context);
     backups.summaryLines().forEach(lines);
     console.usageTable().forEach(lines);
+    console.serviceTable().forEach(lines);
     console.verificationLine().ifPresent(lines);
     List<Problem> problems =
         new Diagnosis(context, differences, moves, provisioning, backups).findProblems();

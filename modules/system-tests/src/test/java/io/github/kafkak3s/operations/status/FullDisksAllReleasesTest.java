@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fills the disks of three brokers until none of them runs, and then follows the runbook. */
+/** Fills the disks of three unguarded brokers until none runs, and then follows the runbook. */
 @Requires({Requirement.LINUX, Requirement.TMPFS})
 @Tag("all-releases")
 class FullDisksAllReleasesTest {
@@ -110,7 +110,7 @@ class FullDisksAllReleasesTest {
 
   private static void followRunbook(
       GeneratedCluster cluster, LoopbackKubectl shell, boolean hasClosedSegments) throws Exception {
-    Runbook page = cluster.runbook("docs/replace-a-disk.md", "kafka-2");
+    Runbook page = cluster.runbook("docs/full-disks.md", "kafka-2");
     Collection<BareNode> nodes = cluster.nodesByPodName().values();
     for (BareNode node : nodes) {
       String cd = "cd '" + node.dataDirectory() + "'\n";

@@ -113,8 +113,8 @@ public record Advice(StatusContext context) {
   /** Returns the runbook for full disks. Retention frees space only while a broker is running. */
   String freeDiskSpace() {
     return !isAnyBrokerServing()
-        ? "if Kafka's files fill the disk, follow docs/replace-a-disk.md, \"If all disks are full\", because no broker is running. Do not delete a volume"
-        : "never delete Kafka's files by hand. If they fill the disk, follow docs/replace-a-disk.md, \"If a disk is full\"\n"
+        ? "if Kafka's files fill the disk, follow docs/full-disks.md, \"If all brokers have stopped\", because no broker is running. Do not delete a volume"
+        : "never delete Kafka's files by hand. If they fill the disk, follow docs/full-disks.md, \"If one broker has stopped\"\n"
             + "lowering the retention, as described there, deletes the oldest records";
   }
 

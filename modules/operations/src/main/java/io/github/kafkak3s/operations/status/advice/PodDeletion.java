@@ -117,10 +117,10 @@ public record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the commands that stop the brokers of a Kubernetes node with a broken pod network and
-   * bring them back, or the reason to keep them running. Empty if no broker serves clients there.
+   * Returns the commands that stop the brokers of a Kubernetes node with a faulty part and bring
+   * them back, or the reason to keep them running. Empty if no broker serves clients there.
    */
-  public String takeOutAdvice(String node) {
+  public String takeOutAdvice(String node, String faultyPart) {
     List<PodState> pods =
         context.kafkaPods(pod -> pod.nodeName().equals(node) && isBroker(pod) && pod.isServing());
     if (pods.isEmpty()) {
@@ -141,8 +141,8 @@ public record PodDeletion(StatusContext context) {
     // period.
     commands.add(deletePodsCommand(pods) + " --grace-period=20");
     return Help.lines(
-        "until the network is repaired, let the other brokers take over from " + names + ": "
-            + String.join(" && ", commands),
+        "until the " + faultyPart + " is repaired, let the other brokers take over from " + names
+            + ": " + String.join(" && ", commands),
         "after the repair, run kubectl uncordon " + node);
   }
 

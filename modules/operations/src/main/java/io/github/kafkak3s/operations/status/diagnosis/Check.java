@@ -11,6 +11,8 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 enum Check {
   DEPLOYMENT(ExplainedBy.NOTHING),
   FINALIZERS(ExplainedBy.NOTHING),
+  /** No other problem causes it, and no other repair ends it. */
+  REJECTED_WRITES(ExplainedBy.NOTHING),
   KUBERNETES_NODES(ExplainedBy.NOTHING),
   DNS(ExplainedBy.NOTHING),
   POLICIES_BETWEEN_PODS(ExplainedBy.NOTHING),
@@ -56,6 +58,8 @@ enum Check {
    * {@code Trait.FOLLOWS_CPU_SHORTAGE}.
    */
   CPU_SHORTAGE(ExplainedBy.NOTHING),
+  /** Precedes only the problems that are not errors, because it explains no outage. */
+  DISK_BOTTLENECK(ExplainedBy.NOTHING),
   SLOW_RESPONSE(ExplainedBy.ANY_AS_SEVERE),
   OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
   /** Comes late, so that a lasting warning about a disk hides no other problem. */
@@ -102,6 +106,9 @@ enum Check {
    * Returns whether the problems of this check are reported before a problem of an earlier check.
    */
   boolean precedes(Problem earlier) {
+    if (this == DISK_BOTTLENECK) {
+      return !earlier.isError();
+    }
     return this == CPU_SHORTAGE && earlier.hasTrait(Trait.FOLLOWS_CPU_SHORTAGE);
   }
 }

@@ -7,6 +7,8 @@ import io.github.kafkak3s.operations.status.advice.DiskDeletion;
 import io.github.kafkak3s.operations.status.diagnosis.agent.AgentProblems;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.DiskBottlenecks;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.FullDisks;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
 import io.github.kafkak3s.operations.status.diagnosis.damage.LoggedDamage;
@@ -184,7 +186,12 @@ public final class Diagnosis {
     results.put(Check.SLOW_RESPONSE, kafkaProblems.diagnoseSlowResponse());
     results.put(Check.CAPACITY, new CapacityProblems(context).findProblems());
     results.put(Check.HUNG_DISKS, new StalledDisks(context).diagnoseHungDisks());
-    results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
+    results.put(Check.REJECTED_WRITES, new FullDisks(context).diagnoseRejectedWrites());
+    Optional<Problem> bottleneck = new DiskBottlenecks(context).diagnose();
+    results.put(Check.DISK_BOTTLENECK, bottleneck);
+    if (bottleneck.isEmpty()) {
+      results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
+    }
     results.put(Check.REJECTED_TIMESTAMPS, new RejectedTimestamps(context).diagnose());
     results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
   }

@@ -4,6 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.CapacityProblems;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.DiskBottlenecks;
+import io.github.kafkak3s.operations.status.diagnosis.capacity.FullDisks;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.network.DnsProblems;
@@ -52,6 +54,9 @@ public record WriteAvailability(boolean isOutage, String text) {
     if (down == brokers.size()) {
       return outage(CANNOT_WRITE + ", because no broker is running");
     }
+    if (!new FullDisks(context).podsThatRejectWrites().isEmpty()) {
+      return outage(CANNOT_WRITE + ", because the disks are almost full");
+    }
     if (new DnsProblems(context).diagnoseDns().isPresent()) {
       return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
     }
@@ -79,7 +84,8 @@ public record WriteAvailability(boolean isOutage, String text) {
     if (!context.brokenLinks().isEmpty()) {
       return SOME_LINKS_BROKEN;
     }
-    return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE));
+    String speed = new DiskBottlenecks(context).diagnose().isPresent() ? ", but slowly" : "";
+    return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE + speed));
   }
 
   /** Such a follower stays in the ISR, because its small fetch requests still arrive. */

@@ -9,11 +9,14 @@ import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PendingMoves;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.Provisioning;
+import io.github.kafkak3s.operations.status.model.ServiceTimes;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.model.Unchecked;
 import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.NameLists;
+import io.github.kafkak3s.operations.status.text.Sizes;
 import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +97,30 @@ public record ConsoleReport(StatusContext context) {
           usage.disk().map(NodeUsage.Space::describe).orElse("–")));
     }
     return Lines.formatTable(rows);
+  }
+
+  /** Returns the table of each broker's last minute; empty if no broker measures its service. */
+  public List<String> serviceTable() {
+    List<List<String>> rows = new ArrayList<>();
+    for (PodState pod : context.kafkaPods(PodState::isServing)) {
+      ServiceTimes.of(context.findings(pod))
+          .ifPresent(times -> rows.add(List.of(
+              pod.name(),
+              Sizes.format(times.bytesIn()) + "/s",
+              Sizes.format(times.bytesOut()) + "/s",
+              formatMillis(times.produceTime()),
+              formatMillis(times.syncTime()))));
+    }
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    rows.add(0, List.of("broker", "bytes in", "bytes out", "produce time", "sync time"));
+    return Lines.formatTable(rows);
+  }
+
+  private static String formatMillis(Optional<Duration> time) {
+    return time.map(each -> each.toMillis() == 0 ? "under 1 ms" : each.toMillis() + " ms")
+        .orElse("–");
   }
 
   /** Returns when each pod's disks were last verified; empty if no pod verifies them. */

@@ -14,9 +14,11 @@ import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ProvisionerReport;
 import io.github.kafkak3s.operations.status.model.Provisioning;
 import io.github.kafkak3s.operations.status.model.Quorum;
+import io.github.kafkak3s.operations.status.model.ServiceTimes;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -136,6 +138,8 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         usage.producerIds().orElse(null),
         "disk",
         usage.disk().map(JsonReport::spaceToJson).orElse(null),
+        "service",
+        ServiceTimes.of(usage.findings()).map(JsonReport::serviceToJson).orElse(null),
         "lastVerified",
         usage.findings().lastVerification().map(Instant::toString).orElse(null),
         "holds",
@@ -150,6 +154,18 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         token(hold.reason()),
         "since",
         context.startOf(hold).map(Instant::toString).orElse(null));
+  }
+
+  private static Map<String, Object> serviceToJson(ServiceTimes times) {
+    return Json.object(
+        "bytesInPerSecond",
+        times.bytesIn(),
+        "bytesOutPerSecond",
+        times.bytesOut(),
+        "produceMillis",
+        times.produceTime().map(Duration::toMillis).orElse(null),
+        "syncMillis",
+        times.syncTime().map(Duration::toMillis).orElse(null));
   }
 
   private static Map<String, Object> spaceToJson(NodeUsage.Space space) {

@@ -36,6 +36,8 @@ final class AgentMessages {
       case "index-check" -> "the index check, so a zeroed time index can expire records early";
       case "transaction-markers" ->
         "the fix for transaction markers, so Kafka can skip the markers of offline partitions";
+      case "space-guard" ->
+        "the rejection of writes on full disks, which needs the generated authorizer.class.name";
       default -> "the protection that needs this hook";
     };
   }

@@ -65,12 +65,39 @@ final class CapacityMessages {
             + ", look for disk errors with dmesg, and for other programs that use the disk");
   }
 
-  static Problem diskAlmostFull() {
-    return Problem.warning("Kafka's disk is almost full")
-        .withEffect("will stop when no space is left")
+  static Problem oneDiskLimitsWrites(String node) {
+    return Problem.warning("Kafka's disk on node " + node + " slows down all writes")
+        .withEffect("will delay every write to its partitions, also as a follower")
+        .withHelp("on node " + node
+            + ", look for disk errors with dmesg, and for other programs that use the disk");
+  }
+
+  static Problem disksLimitWrites() {
+    return Problem.warning("The disks limit the rate of writes")
+        .withEffect("will delay writes, because each batch waits for a sync")
         .withHelp(
-            "free space or lower the retention of the largest topic now (docs/replace-a-disk.md, \"If a disk is full\")",
-            "a lower retention deletes the oldest records",
+            "raise batch.size and linger.ms of the producers, so that they send fewer, larger batches",
+            "if that is not enough, use faster disks or a timed flush, which can lose the last"
+                + " writes in a power cut (docs/sizing.md, \"Syncing\")");
+  }
+
+  /**
+   * Returns the warning about a disk.
+   *
+   * @param obstacle the reason why retention cannot shrink the largest topic, or an empty text
+   */
+  static Problem diskAlmostFull(boolean isGuarded, String obstacle) {
+    String remedy = obstacle.isEmpty()
+        ? "free space or lower the retention of the largest topic now (docs/full-disks.md)\n"
+            + "a lower retention deletes the oldest records, in whole segments"
+        : obstacle;
+    return Problem.warning("Kafka's disk is almost full")
+        .withEffect(
+            isGuarded
+                ? "will reject writes if the replicas keep growing, or stop if only this disk fills"
+                : "will stop when no space is left")
+        .withHelp(
+            remedy,
             "a local-path volume shares the disk of its Kubernetes node, and K3s evicts pods at 95 %")
         .withRule("KK6002");
   }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.NodeUsage;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.SpaceReport;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.Sizes;
@@ -152,15 +153,20 @@ public final class CapacityProblems {
   }
 
   private void checkDisk(String pod, NodeUsage.Space disk) {
-    if (isNear(disk.used(), disk.total())) {
+    SpaceReport guard = SpaceReport.of(context.usage(pod).findings());
+    if (isNear(disk.used(), disk.total()) && !guard.rejectsWrites()) {
       Map<String, Long> topics = context
           .committed()
           .nodeId(pod)
           .map(context.kafka().logDirs()::bytesByTopic)
           .orElse(Map.of());
+      String obstacle = largest(topics)
+          .map(topic -> RetentionAdvice.describeObstacle(LiveRetention.of(context, topic.getKey())))
+          .findFirst()
+          .orElse("");
       add(
           pod,
-          CapacityMessages.diskAlmostFull()
+          CapacityMessages.diskAlmostFull(guard.isGuarded(), obstacle)
               .withEvidence("the disk of %s is at %s".formatted(pod, disk.describe()))
               .withEvidence(largest(topics)
                   .map(topic -> "its largest topic is %s, with %s"

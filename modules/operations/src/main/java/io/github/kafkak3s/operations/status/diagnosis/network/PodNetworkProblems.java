@@ -25,7 +25,10 @@ public record PodNetworkProblems(StatusContext context) {
     return Optional.of(describe(links, nodes)
         .withPods(pods, "cannot replicate records or vote over these links")
         .withEvidenceSample(links.stream().map(PodNetworkMessages::describe).toList())
-        .withMoreHelp(nodes.size() == 1 ? new PodDeletion(context).takeOutAdvice(nodes.get(0)) : "")
+        .withMoreHelp(
+            nodes.size() == 1
+                ? new PodDeletion(context).takeOutAdvice(nodes.get(0), "network")
+                : "")
         .withMoreHelp("for details, see docs/pod-network.md"));
   }
 

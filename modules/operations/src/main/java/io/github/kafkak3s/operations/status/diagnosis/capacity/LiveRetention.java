@@ -1,0 +1,52 @@
+package io.github.kafkak3s.operations.status.diagnosis.capacity;
+
+import io.github.kafkak3s.core.kafka.RetentionLimit;
+import io.github.kafkak3s.core.kafka.TopicRetention;
+import io.github.kafkak3s.operations.status.model.StatusContext;
+import io.github.kafkak3s.operations.status.model.TopicSettings;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The retention that is in effect for a live topic. */
+record LiveRetention(String topic, TopicRetention settings) {
+
+  /** The kinds of topics, which differ in what a lower retention does. */
+  enum Kind {
+    /** The oldest records are deleted. */
+    EXPIRING,
+    /** Retention has no effect. */
+    COMPACTED,
+    /**
+     * The local files leave only after their upload, and retention deletes the uploaded records.
+     */
+    TIERED,
+    /** Kafka or a backup depends on the records, which are compacted. */
+    INTERNAL
+  }
+
+  static LiveRetention of(StatusContext context, String topic) {
+    Map<String, String> inherited = new HashMap<>();
+    for (String property : TopicRetention.PROPERTIES) {
+      new TopicSettings(context)
+          .inheritedValues(property).stream()
+              .findFirst()
+              .ifPresent(value -> inherited.put(property, value));
+    }
+    Map<String, String> overrides =
+        context.kafka().topics().configs().getOrDefault(topic, Map.of());
+    return new LiveRetention(
+        topic, TopicRetention.KAFKA_DEFAULTS.with(inherited).with(overrides));
+  }
+
+  Kind kind() {
+    if (topic.startsWith("__")) {
+      return Kind.INTERNAL;
+    }
+    if (settings.amount(RetentionLimit.REMOTE) > 0) {
+      return Kind.TIERED;
+    }
+    return settings.values().get(TopicRetention.CLEANUP_POLICY).contains("delete")
+        ? Kind.EXPIRING
+        : Kind.COMPACTED;
+  }
+}

@@ -1,0 +1,84 @@
+package io.github.kafkak3s.operations.status.model;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * The report of a broker's space guard, which is about its fullest disk. All amounts are in bytes.
+ *
+ * @param values the entries of the usage report; empty if the broker has no guard
+ */
+public record SpaceReport(Map<String, Long> values) {
+
+  public static SpaceReport of(AgentFindings findings) {
+    return new SpaceReport(NodeUsage.withPrefix(findings.values(), "space."));
+  }
+
+  public boolean isGuarded() {
+    return values.containsKey("rejecting");
+  }
+
+  public boolean rejectsWrites() {
+    return get("rejecting") != 0;
+  }
+
+  /** Returns whether the disk has reached its limit for writes. */
+  public boolean isFull() {
+    return neededBytes() > 0;
+  }
+
+  public long freeBytes() {
+    return get("free");
+  }
+
+  /** Returns the free space below which the disk is full. */
+  public long writeLimit() {
+    return get("writeLimit");
+  }
+
+  /** Returns the amount to free before the disk is no longer full. */
+  public long neededBytes() {
+    return get("neededBytes");
+  }
+
+  /** Returns the amount to free so that the disk is not full again at once. */
+  public long advisedBytes() {
+    return get("advisedBytes");
+  }
+
+  /** Returns the size of the segments that Kafka has deleted, but whose files still exist. */
+  public long deletingBytes() {
+    return get("deletingBytes");
+  }
+
+  /** Returns the size of the replicas of the largest topics. */
+  public Map<String, Long> bytesByTopic() {
+    return NodeUsage.withPrefix(values, "topicBytes.");
+  }
+
+  /** Returns the age of a topic's newest record, which is negative if it is dated in the future. */
+  public Duration idleTime(String topic) {
+    return Duration.ofSeconds(get("idleSeconds." + topic));
+  }
+
+  /**
+   * Returns the bytes that Kafka would delete, for those values of a topic's retention.bytes that
+   * delete any.
+   */
+  public NavigableMap<Long, Long> freedByLimit(String topic) {
+    NavigableMap<Long, Long> freed = new TreeMap<>();
+    NodeUsage.withPrefix(values, "frees." + topic + ".").forEach((limit, bytes) -> {
+      // The prefix also matches the topics whose names continue with a dot.
+      if (limit.matches("[0-9]{1,18}")) {
+        freed.put(Long.valueOf(limit), bytes);
+      }
+    });
+    return freed;
+  }
+
+  private long get(String key) {
+    return values.getOrDefault(key, 0L);
+  }
+}
