@@ -215,6 +215,15 @@ public record Cluster(
     return versions.detectsBootstrapAutomatically(release);
   }
 
+  /** Returns whether the brokers reject writes before their disks are full. */
+  public boolean hasSpaceGuard() {
+    return hasSpaceGuard(spec(), versions);
+  }
+
+  static boolean hasSpaceGuard(KafkaSpec spec, OutputVersions versions) {
+    return versions.has(Feature.SPACE_GUARD) && spec.value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
+  }
+
   public boolean hasDeclaredVolumes() {
     return pools.stream().anyMatch(pool -> !pool.declaredVolumes().isEmpty());
   }

@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public final class DefaultRetention {
   private static final String RETENTION_BYTES_PROPERTY = "log.retention.bytes";
-  private static final String SEGMENT_BYTES_PROPERTY = "log.segment.bytes";
+  static final String SEGMENT_BYTES_PROPERTY = "log.segment.bytes";
   private static final int MIN_PARTITIONS_PER_VOLUME = 4;
   private static final long MEBI = 1L << 20;
 

@@ -3,6 +3,8 @@ package io.github.kafkak3s.compiler.cluster;
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -195,14 +197,11 @@ record PoolResolver(
     Map<String, String> config =
         NodeOptions.mergeConfigs(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
     Replication replication = Replication.of(release, brokers, config);
-    Map<String, String> retention = numbered.roles().contains(Role.BROKER)
-            && versions.has(Feature.RETENTION_BY_DISK_SIZE)
-            && file.spec().existingLogDir().isEmpty()
-        ? DefaultRetention.defaultRetentionProperties(
-            new BrokerConfig(config, catalogue),
-            storage,
-            replication.defaultTopicReplicasPerBroker(config, brokers))
-        : Map.of();
+    Map<String, String> retention = retentionDefaults(
+        numbered,
+        new BrokerConfig(config, catalogue),
+        storage,
+        replication.defaultTopicReplicasPerBroker(config, brokers));
     Pool.Resources resources =
         new ResourceResolver(pool, findings).resolve(numbered.roles().contains(Role.BROKER));
     NodeOptions options = new NodeOptions(
@@ -236,6 +235,21 @@ record PoolResolver(
         replication,
         resources,
         jvmOptions(numbered));
+  }
+
+  /** Returns the retention and segment sizes, which reused disks never get. */
+  private Map<String, String> retentionDefaults(
+      PoolWithNodeIds pool, BrokerConfig config, Storage storage, int partitions) {
+    if (!pool.roles().contains(Role.BROKER)
+        || !versions.has(Feature.RETENTION_BY_DISK_SIZE)
+        || file.spec().existingLogDir().isPresent()) {
+      return Map.of();
+    }
+    Map<String, String> retention =
+        DefaultRetention.defaultRetentionProperties(config, storage, partitions);
+    return versions.has(Feature.SMALL_SEGMENTS)
+        ? DefaultSegmentSize.addTo(retention, config, storage)
+        : retention;
   }
 
   private static Storage resolveStorage(StorageSpec spec) {
@@ -304,6 +318,12 @@ record PoolResolver(
     }
     if (versions.has(Feature.PEER_CHECKS)) {
       options.add("-Dkafka-k3s.peerChecks=true");
+    }
+    if (versions.has(Feature.START_PROGRESS)) {
+      options.add(ProgressProbe.JVM_OPTION);
+    }
+    if (pool.roles().contains(Role.BROKER) && Cluster.hasSpaceGuard(file.spec(), versions)) {
+      options.add(SpaceGuard.JVM_OPTION);
     }
     // With older defaults, the option restarts every pod, which brings the defaults that read it.
     if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)) {

@@ -24,9 +24,6 @@ public final class SecurityOptions {
   private static final String ALLOWED_PATHS =
       CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME + ".param.allowed.paths";
 
-  /** The class name of KRaft's built-in authorizer (KIP-801). */
-  private static final String AUTHORIZER =
-      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   private SecurityOptions() {}
 
@@ -133,7 +130,7 @@ public final class SecurityOptions {
       }
     }
     if (security.usesAuthorizer()) {
-      options.put("authorizer.class.name", AUTHORIZER);
+      options.put(AuthorizerSettings.CLASS_NAME_PROPERTY, AuthorizerSettings.STANDARD_AUTHORIZER);
       options.put("super.users", String.join(";", superUsers(cluster, listeners)));
     }
     return options;

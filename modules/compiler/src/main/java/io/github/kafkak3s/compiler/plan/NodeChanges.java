@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.plan;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
@@ -137,9 +139,24 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
                 ? LimitEffects.describe(detail, formerConfig)
                 : detail.withoutValues());
       }
+      compareSpaceGuard(was, now).ifPresent(details::add);
       details.forEach(detail -> byDescription.putIfAbsent(detail.description(), detail));
     }
     return byDescription.values();
+  }
+
+  private static Optional<Detail> compareSpaceGuard(KafkaNode was, KafkaNode now) {
+    boolean rejects = SpaceGuard.isActiveOn(now);
+    if (SpaceGuard.isActiveOn(was) == rejects || !was.isBroker() || !now.isBroker()) {
+      return Optional.empty();
+    }
+    return Optional.of(new Detail(
+        KafkaSpec.REJECT_WRITES_ON_FULL_DISKS.name(),
+        Optional.of(Boolean.toString(!rejects)),
+        Optional.of(Boolean.toString(rejects)),
+        rejects
+            ? "rejects writes while disks are almost full"
+            : "no longer rejects writes while disks are almost full, so a broker exits when its disk is full"));
   }
 
   private static Map<String, String> imageOf(KafkaNode node) {

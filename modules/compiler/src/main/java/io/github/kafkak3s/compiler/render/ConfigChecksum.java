@@ -60,7 +60,7 @@ final class ConfigChecksum {
     for (String text : properties) {
       checksum.add(text);
     }
-    checksum.add(LoggingFile.of(cluster).text());
+    checksum.add(LoggingFile.of(cluster, pool).text());
   }
 
   /**

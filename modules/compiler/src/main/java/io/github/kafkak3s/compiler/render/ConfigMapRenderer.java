@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
@@ -15,11 +17,12 @@ import java.util.Map;
 final class ConfigMapRenderer {
   private ConfigMapRenderer() {}
 
-  static ConfigMap render(Cluster cluster, Pool pool) {
-    LoggingFile logging = LoggingFile.of(cluster);
+  static ConfigMap render(Cluster cluster, Pool pool, boolean hasSpaceGuard) {
+    LoggingFile logging = LoggingFile.of(cluster, pool);
     Map<String, String> data = new LinkedHashMap<>();
     for (ClusterNode node : pool.nodes()) {
-      data.put(propertiesKey(node.podName()), PropertiesText.serialize(node.options()));
+      Map<String, String> options = hasSpaceGuard ? withSpaceGuard(node.options()) : node.options();
+      data.put(propertiesKey(node.podName()), PropertiesText.serialize(options));
     }
     if (cluster.security().isPresent()) {
       // Kafka's command-line tools in the pod need client properties to connect over TLS.
@@ -30,6 +33,20 @@ final class ConfigMapRenderer {
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
     data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster, pool));
     return createConfigMap(cluster, pool.configMapName(), data);
+  }
+
+  /**
+   * Returns a broker's properties with the space guard as the authorizer. The class is in this file
+   * and not in the pod's arguments, so that a pod always copies it together with a {@code node.jar}
+   * that has the class, and so that a patch can set another authorizer.
+   */
+  private static Map<String, String> withSpaceGuard(Map<String, String> options) {
+    SpaceGuard.Authorizer guard = options.containsKey(AuthorizerSettings.CLASS_NAME_PROPERTY)
+        ? SpaceGuard.Authorizer.WITH_ACLS
+        : SpaceGuard.Authorizer.WITHOUT_ACLS;
+    Map<String, String> guarded = new LinkedHashMap<>(options);
+    guarded.put(AuthorizerSettings.CLASS_NAME_PROPERTY, guard.className());
+    return guarded;
   }
 
   /** Creates a ConfigMap with the cluster's namespace, labels and annotations. */

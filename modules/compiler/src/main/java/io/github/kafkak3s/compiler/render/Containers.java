@@ -96,7 +96,7 @@ public final class Containers {
     command.add(LOG_DIR_ASSIGNMENT);
     command.add("KAFKA_HEAP_OPTS=-Xms" + heap + "m -Xmx" + heap + "m");
     command.add(GC_LOG_ASSIGNMENT);
-    command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster).jvmOption());
+    command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster, pool).jvmOption());
     List<String> options = new ArrayList<>();
     if (Probes.runsReadinessAgent(cluster, pool)) {
       options.add(Probes.readinessAgentJvmOption());

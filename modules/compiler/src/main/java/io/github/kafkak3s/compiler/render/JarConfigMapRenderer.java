@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.Cluster;
@@ -112,12 +113,12 @@ public final class JarConfigMapRenderer {
    * Returns the header comment for the manifest file of a program's ConfigMap, or an empty string
    * for any other object.
    */
-  static String fileHeaderComment(Map<String, Object> object, LegacyOutputHooks compatibility) {
+  static String fileHeaderComment(Map<String, Object> object, OutputVersions versions, LegacyOutputHooks compatibility) {
     if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) != null
         && object.get("binaryData") instanceof Map<?, ?> data) {
       for (Object key : data.keySet()) {
         String jar = key.toString();
-        Optional<String> text = compatibility.jarDescription(jar).or(() -> describe(jar));
+        Optional<String> text = compatibility.jarDescription(jar).or(() -> describe(jar, versions));
         if (text.isPresent()) {
           return text.get() + MANUAL_REFERENCE;
         }
@@ -126,12 +127,12 @@ public final class JarConfigMapRenderer {
     return "";
   }
 
-  private static Optional<String> describe(String jar) {
+  private static Optional<String> describe(String jar, OutputVersions versions) {
     for (BundledProgram program : BundledProgram.values()) {
       if (jar.startsWith(program.packageName())) {
         String text = "%s %s. It can:\n- %s"
             .formatted(
-                program.fileName(), program.access(), String.join("\n- ", program.abilities()));
+                program.fileName(), program.access(), String.join("\n- ", program.abilitiesIn(versions)));
         return Optional.of(
             jar.equals(program.fileName())
                 ? text

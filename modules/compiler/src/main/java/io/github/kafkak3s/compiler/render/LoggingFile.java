@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LoggingSpec;
@@ -24,23 +26,28 @@ import java.util.Map;
 record LoggingFile(String key, String text, String jvmOption) {
   private static final String PATTERN = "[%d] %p %m (%c)%n";
 
-  static LoggingFile of(Cluster cluster) {
+  /** The entry that Kafka logs, with a stack trace, for each request that the space guard rejects. */
+  private static final String REJECTED_WRITE =
+      "Unexpected error handling request RequestHeader(apiKey=PRODUCE,";
+
+  static LoggingFile of(Cluster cluster, Pool pool) {
+    boolean rejectsWrites = cluster.hasSpaceGuard() && pool.has(Role.BROKER);
     LoggingSpec logging = cluster.spec().value(KafkaSpec.LOGGING);
     if (cluster.release().isAtLeast(Threshold.LOG4J2)) {
       String key = "log4j2.yaml";
       return new LoggingFile(
           key,
-          renderLog4j2Config(logging),
+          renderLog4j2Config(logging, rejectsWrites),
           "-Dlog4j2.configurationFile=" + MountPaths.configFilePath(key));
     }
     String key = "log4j.properties";
     return new LoggingFile(
         key,
-        renderLog4j1Config(logging),
+        renderLog4j1Config(logging, rejectsWrites),
         "-Dlog4j.configuration=file:" + MountPaths.configFilePath(key));
   }
 
-  private static String renderLog4j2Config(LoggingSpec logging) {
+  private static String renderLog4j2Config(LoggingSpec logging, boolean rejectsWrites) {
     Map<String, Object> root =
         Json.object("level", logging.rootLevel(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
@@ -55,17 +62,37 @@ record LoggingFile(String key, String text, String jvmOption) {
         ? Json.object("alwaysWriteExceptions", false, "pattern", JsonLog.LOG4J_PATTERN)
         : Map.of("pattern", PATTERN);
     Map<String, Object> console = Json.object("name", "STDOUT", "PatternLayout", layout);
+    if (rejectsWrites) {
+      console.put("Filters", rejectedWriteFilters());
+    }
     Map<String, Object> configuration =
         Json.object("Appenders", Map.of("Console", console), "Loggers", loggers);
     return YamlWriter.write(Map.of("Configuration", configuration));
   }
 
-  private static String renderLog4j1Config(LoggingSpec logging) {
+  /** Accepts all other entries, and then limits rejected writes to three in three minutes. */
+  private static Map<String, Object> rejectedWriteFilters() {
+    String regex = "(?s).{0,40}" + REJECTED_WRITE.replace("(", "[(]") + ".*";
+    return Json.object(
+        "RegexFilter",
+        Json.object("regex", regex, "onMatch", "NEUTRAL", "onMismatch", "ACCEPT"),
+        "BurstFilter",
+        Json.object("level", "ERROR", "rate", "0.0166", "maxBurst", 3));
+  }
+
+  private static String renderLog4j1Config(LoggingSpec logging, boolean rejectsWrites) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("log4j.rootLogger", logging.rootLevel() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");
     lines.put("log4j.appender.stdout.layout", "org.apache.log4j.PatternLayout");
     lines.put("log4j.appender.stdout.layout.ConversionPattern", PATTERN);
+    if (rejectsWrites) {
+      // log4j 1 cannot limit a rate. The agent logs when rejections begin and end.
+      String filter = "log4j.appender.stdout.filter.rejectedWrites";
+      lines.put(filter, "org.apache.log4j.varia.StringMatchFilter");
+      lines.put(filter + ".StringToMatch", REJECTED_WRITE);
+      lines.put(filter + ".AcceptOnMatch", "false");
+    }
     for (Map.Entry<String, String> level : logging.levelsByLogger().entrySet()) {
       lines.put("log4j.logger." + level.getKey(), level.getValue());
     }

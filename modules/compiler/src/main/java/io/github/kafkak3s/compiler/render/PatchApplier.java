@@ -55,6 +55,20 @@ final class PatchApplier {
         : applyMatchingPatches(object);
   }
 
+  /** The outcome of patching an object without reporting anything. */
+  record Trial(Map<String, Object> patched, int errors) {}
+
+  Trial tryOn(Map<String, Object> object) {
+    Findings unreported = new Findings();
+    Map<String, Object> patched =
+        new PatchApplier(all, variables.appendsListValues(), unreported).applyTo(object);
+    return new Trial(patched, unreported.errorCount());
+  }
+
+  boolean hasPatchesFor(String kind, String name) {
+    return all.stream().anyMatch(patch -> patch.kind().equals(kind) && patch.name().equals(name));
+  }
+
   /**
    * Patches the provisioner's pod in its current or its former layout, whichever fits the patches
    * better.

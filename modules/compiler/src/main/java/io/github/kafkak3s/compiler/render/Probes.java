@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -52,12 +54,32 @@ public final class Probes {
 
   private Probes() {}
 
-  /**
-   * Returns the startup probe, which waits 15 minutes, or longer for large volumes. The wait is
-   * long because a broker opens its ports only after it has registered with the quorum and
-   * recovered the end of each partition's log (or, after some crashes, the whole log).
-   */
   static Probe startupProbe(Cluster cluster, Pool pool) {
+    if (!cluster.has(Feature.START_PROGRESS)) {
+      return portStartupProbe(cluster, pool);
+    }
+    ProgressProbe script =
+        new ProgressProbe(probedListener(cluster, pool).port(), stallSeconds(pool));
+    Probe probe = new Probe();
+    probe.setExec(new ExecAction(script.command()));
+    return applyTimings(probe, 5, 10, MAX_STARTUP_MINUTES * 60 / 5);
+  }
+
+  /** Returns 15 minutes, or more if kafka.yaml lets a broker wait longer for the quorum. */
+  private static int stallSeconds(Pool pool) {
+    String timeout =
+        pool.nodes().get(0).options().getOrDefault("initial.broker.registration.timeout.ms", "");
+    long minutes = Math.max(
+        REGISTRATION_TIMEOUT_MINUTES, KafkaNodeConfig.parseLong(timeout).orElse(0L) / 60_000);
+    return (int) Math.min(minutes + 5, MAX_STARTUP_MINUTES) * 60;
+  }
+
+  /**
+   * Returns the startup probe for pods that report no progress. It waits 15 minutes, or longer for
+   * large volumes, because a broker opens its ports only after it has registered with the quorum
+   * and recovered the end of each partition's log (or, after some crashes, the whole log).
+   */
+  static Probe portStartupProbe(Cluster cluster, Pool pool) {
     int minutes = 15;
     long reading = Quantity.of(pool.storage().size()).mebibytes() / SLOW_DISK_MIB_PER_MINUTE;
     // Increase the timeout by doubling it, so that a small volume expansion usually leaves the

@@ -96,9 +96,10 @@ public final class Renderer {
     }
     Map<String, String> rollouts = new HashMap<>();
     for (Pool pool : cluster.pools()) {
-      String checksum = addConfigMap(pool);
+      AgentDefaults defaults = AgentDefaults.of(cluster, pool, patches);
+      String checksum = addConfigMap(pool, defaults.hasSpaceGuard());
       Map<String, Object> set = new LinkedHashMap<>(patches.applyTo(
-          toAdjustedTree(StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
+          toAdjustedTree(defaults.renderStatefulSet(cluster, pool, checksum), Optional.of(pool))));
       if (cluster.hasRestarter()) {
         String rollout = shortHashOf(set);
         Annotations.addIfAbsent(set, Workload.ROLLOUT_ANNOTATION, rollout);
@@ -237,9 +238,9 @@ public final class Renderer {
   }
 
   /** Adds a pool's ConfigMap and returns its checksum after patching. */
-  private String addConfigMap(Pool pool) {
+  private String addConfigMap(Pool pool, boolean hasSpaceGuard) {
     Map<String, Object> map =
-        toAdjustedTree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
+        toAdjustedTree(ConfigMapRenderer.render(cluster, pool, hasSpaceGuard), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
     addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), patched);
     return ConfigChecksum.compute(
@@ -282,7 +283,7 @@ public final class Renderer {
       AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);
     }
     String kind = String.valueOf(tree.get("kind")).toLowerCase(Locale.ROOT);
-    String header = JarConfigMapRenderer.fileHeaderComment(tree, compatibility);
+    String header = JarConfigMapRenderer.fileHeaderComment(tree, cluster.versions(), compatibility);
     rendered.add(
         new RenderedObject(owner + "-" + kind + ".yaml", tree, origin, patchTarget, header));
   }

@@ -84,6 +84,14 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
           + " failures need an administrator. The guards against erasing records stay on, as do the"
           + " reports. Changing this field restarts the pods.");
 
+  public static final Field<KafkaSpec, Boolean> REJECT_WRITES_ON_FULL_DISKS = SECTION_TYPE.optional(
+      "rejectWritesOnFullDisks",
+      ValueTypes.bool(),
+      true,
+      "true",
+      "Whether brokers reject produce requests while their disks are almost full. If false, a"
+          + " broker exits when its disk is full. Changing this field restarts the brokers.");
+
   public static final Field<KafkaSpec, Boolean> RESTARTER = SECTION_TYPE.optional(
       "restarter",
       ValueTypes.bool(),

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.upgrade;
 
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
@@ -104,6 +105,7 @@ public record OutdatedParts(Cluster cluster) {
       case TRANSACTION_MARKERS ->
         cluster.brokers().size() > 1
             && cluster.release().isAtLeast(KafkaReleases.Threshold.SKIPS_OFFLINE_MARKERS);
+      case SPACE_GUARD -> cluster.spec().value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
       case BOUNDED_EARLY_SEGMENTS -> cluster.has(Feature.PRODUCER_ID_LIMIT);
       case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
       case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
@@ -142,6 +144,9 @@ public record OutdatedParts(Cluster cluster) {
           PEER_CHECKS,
           OPTIONAL_RECOVERY,
           AGENT_HEALTH,
+          START_PROGRESS,
+          TRAFFIC_METRICS,
+          SMALL_SEGMENTS,
           PROVISIONER_DEPLOYMENT,
           REPLICA_MOVES,
           PROVISIONER_LIVENESS,

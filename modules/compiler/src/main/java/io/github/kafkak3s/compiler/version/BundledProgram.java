@@ -133,7 +133,16 @@ public enum BundledProgram {
 
   /** Returns the actions of the plugin's own version of the program, each to follow "can". */
   public List<String> abilities() {
-    return abilities.lines().toList();
+    return abilitiesIn(Upgrades.NEWEST);
+  }
+
+  /** Returns the actions of the program in a bundle with the given versions. */
+  public List<String> abilitiesIn(OutputVersions versions) {
+    List<String> actions = new ArrayList<>(abilities.lines().toList());
+    if (this == NODE && versions.has(Feature.SPACE_GUARD)) {
+      actions.add("reject produce requests while disks are almost full, as Kafka's authorizer");
+    }
+    return List.copyOf(actions);
   }
 
   /** Returns the first of the {@link #jars}. Its digest identifies the whole program. */

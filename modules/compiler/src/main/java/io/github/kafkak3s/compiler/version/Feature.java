@@ -184,6 +184,19 @@ public enum Feature {
       .effect("A broker that has lost no records waits for its peers for at most a minute.")
       .fixes(
           "After an outage, intact brokers can wait for as long as another one loads its logs.")),
+  SPACE_GUARD(pods(Level.AGENT_HEALTH)
+      .protects(Concern.AVAILABILITY)
+      .effect(
+          "Brokers reject writes before their disks are full, unless spec.rejectWritesOnFullDisks is false.")
+      .fixes("One application that writes too much can fill the disks and stop all brokers.")),
+  START_PROGRESS(pods(Level.AGENT_HEALTH)
+      .effect(
+          "The startup probe waits for as long as log recovery makes progress. A start without progress is restarted after 15 minutes.")
+      .fixes("On a slow disk, the startup probe can kill log recovery again and again.")),
+  TRAFFIC_METRICS(pods(Level.AGENT_HEALTH)
+      .effect("Brokers report their throughput and latency to the status goal and to Prometheus.")),
+  SMALL_SEGMENTS(newClusters(Level.AGENT_HEALTH)),
+
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import java.util.List;
@@ -36,6 +38,9 @@ class PodTemplateTest {
         log4j.appender.stdout=org.apache.log4j.ConsoleAppender
         log4j.appender.stdout.layout=org.apache.log4j.PatternLayout
         log4j.appender.stdout.layout.ConversionPattern=[%d] %p %m (%c)%n
+        log4j.appender.stdout.filter.rejectedWrites=org.apache.log4j.varia.StringMatchFilter
+        log4j.appender.stdout.filter.rejectedWrites.StringToMatch=Unexpected error handling request RequestHeader(apiKey=PRODUCE,
+        log4j.appender.stdout.filter.rejectedWrites.AcceptOnMatch=false
         log4j.logger.kafka.request.logger=DEBUG
         """, data.get("log4j.properties"));
   }
@@ -146,7 +151,8 @@ class PodTemplateTest {
                 + ".properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError"
                 + " -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true"
                 + " -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts"
-                + " -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -XX:+UseZGC -Da=b",
+                + " -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true"
+ + " -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true -XX:+UseZGC -Da=b",
             "USAGE_PORT=9309",
             "/opt/kafka/bin/kafka-server-start.sh"),
         command.subList(command.size() - 3, command.size()));
@@ -226,16 +232,11 @@ class PodTemplateTest {
 
   @ParameterizedTest
   @CsvSource({"10Gi, 15", "29Gi, 15", "100Gi, 30", "1Ti, 240", "4Ti, 960", "1Ei, 15360"})
-  void startupProbeScalesWithVolumeSize(String size, int minutes) {
-    Object probe = Trees.valueAt(
-        renderPodSpec(poolOverride("storage: {size: %s, class: longhorn}".formatted(size))),
-        "containers",
-        0,
-        "startupProbe");
-    assertEquals(
-        minutes * 60,
-        (int) Trees.valueAt(probe, "periodSeconds")
-            * (int) Trees.valueAt(probe, "failureThreshold"));
+  void portStartupProbeScalesWithVolumeSize(String size, int minutes) {
+    Cluster cluster = Clusters.minimalCluster(
+        poolOverride("storage: {size: %s, class: longhorn}".formatted(size)));
+    Probe probe = Probes.portStartupProbe(cluster, cluster.pools().get(0));
+    assertEquals(minutes * 60, probe.getPeriodSeconds() * probe.getFailureThreshold());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -16,6 +18,10 @@ record JvmOptions(
   private static final long MIB = 1 << 20;
   private static final int BROKER_HEAP_MIB = 256;
   private static final int CONTROLLER_HEAP_MIB = 128;
+
+  /** The options that would make the agent use this machine's disk like the disk of a pod. */
+  private static final List<String> POD_ONLY_OPTIONS =
+      List.of(SpaceGuard.JVM_OPTION, ProgressProbe.JVM_OPTION);
   /**
    * Returns the pod's JVM options.
    *
@@ -35,6 +41,9 @@ record JvmOptions(
     List<String> others = new ArrayList<>();
     for (String variable : List.of("KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS")) {
       for (String word : optionsFromVariable(variable)) {
+        if (POD_ONLY_OPTIONS.contains(word)) {
+          continue;
+        }
         if (isSafeSystemProperty(word)) {
           options.add(paths.replaceMountedPaths(word));
         } else if (word.startsWith("-javaagent:") || word.startsWith("-agent")) {

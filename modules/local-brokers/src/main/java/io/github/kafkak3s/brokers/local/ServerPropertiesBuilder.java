@@ -1,5 +1,7 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.PropertiesText;
@@ -154,6 +156,14 @@ final class ServerPropertiesBuilder {
 
   /** Records the overrides as local changes. */
   void reportOverrides() throws LocalException {
+    if (SpaceGuard.isActiveOn(node)) {
+      replacements.add(
+          node.podName(),
+          "rejectWritesOnFullDisks",
+          "true",
+          "false",
+          "other programs share the disk of this machine");
+    }
     for (Map.Entry<String, ConfigOverride> line : replaced.entrySet()) {
       if (line.getValue().reason().isPresent()) {
         replacements.add(
@@ -192,6 +202,11 @@ final class ServerPropertiesBuilder {
     }
     appendSection(text, "Settings from the image, environment and command line.", added);
     Map<String, String> different = new LinkedHashMap<>();
+    // The bundle's own file names the space guard, which local brokers do not have.
+    node.effectiveConfig()
+        .spaceGuard()
+        .ifPresent(guard -> different.put(
+            AuthorizerSettings.CLASS_NAME_PROPERTY, guard.replacedClass().orElse("")));
     replaced.forEach((option, line) -> different.put(option, line.value()));
     appendSection(text, "Local overrides.", different);
     return text.toString();

@@ -8,6 +8,10 @@ import java.util.Optional;
 public record AuthorizerSettings(KafkaNodeConfig options) {
   public static final String CLASS_NAME_PROPERTY = "authorizer.class.name";
 
+  /** The class name of KRaft's built-in authorizer (KIP-801). */
+  public static final String STANDARD_AUTHORIZER =
+      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
   /** The config property that allows all access to resources without ACLs. */
   public static final String ALLOW_EVERYONE_PROPERTY = "allow.everyone.if.no.acl.found";
 

@@ -51,6 +51,7 @@ public final class KafkaNodeConfig {
   private final OptionCatalogue catalogue;
   private final boolean complete;
   private final SourceLocation locationOfAbsent;
+  private final Optional<SpaceGuard.Authorizer> spaceGuard;
 
   /**
    * Creates a configuration.
@@ -66,12 +67,14 @@ public final class KafkaNodeConfig {
       Set<String> overridable,
       OptionCatalogue catalogue,
       boolean complete,
-      SourceLocation locationOfAbsent) {
+      SourceLocation locationOfAbsent,
+      Optional<SpaceGuard.Authorizer> spaceGuard) {
     this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     this.overridable = Set.copyOf(overridable);
     this.catalogue = catalogue;
     this.complete = complete;
     this.locationOfAbsent = locationOfAbsent;
+    this.spaceGuard = spaceGuard;
   }
 
   /** Returns the configuration in the {@code config} map of a custom resource's spec. */
@@ -92,7 +95,7 @@ public final class KafkaNodeConfig {
               Optional.empty()));
     }
     return new KafkaNodeConfig(
-        properties, Set.of(), catalogue, complete, spec.keyLocationOf("config"));
+        properties, Set.of(), catalogue, complete, spec.keyLocationOf("config"), Optional.empty());
   }
 
   /**
@@ -114,6 +117,14 @@ public final class KafkaNodeConfig {
   /** Returns the location where a property is set, or where it would be added. */
   public SourceLocation locationOf(String name) {
     return findExplicit(name).isPresent() ? facts.get(name).keyLocation() : locationOfAbsent;
+  }
+
+  /**
+   * Returns the space guard's class if {@code authorizer.class.name} names it. All other methods
+   * return the authorizer that the guard replaces.
+   */
+  public Optional<SpaceGuard.Authorizer> spaceGuard() {
+    return spaceGuard;
   }
 
   public OptionCatalogue catalogue() {

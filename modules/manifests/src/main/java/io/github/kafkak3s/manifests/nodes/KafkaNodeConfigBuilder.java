@@ -194,6 +194,23 @@ final class KafkaNodeConfigBuilder {
   }
 
   KafkaNodeConfig build(OptionCatalogue catalogue, SourceLocation locationOfAbsent) {
-    return new KafkaNodeConfig(facts, overridable, catalogue, complete, locationOfAbsent);
+    Optional<SpaceGuard.Authorizer> guard = get(AuthorizerSettings.CLASS_NAME_PROPERTY)
+        .flatMap(NodeProperty::value)
+        .flatMap(SpaceGuard.Authorizer::named);
+    return new KafkaNodeConfig(
+        guard.map(this::propertiesWithoutGuard).orElse(facts),
+        overridable,
+        catalogue,
+        complete,
+        locationOfAbsent,
+        guard);
+  }
+
+  private Map<String, NodeProperty> propertiesWithoutGuard(SpaceGuard.Authorizer guard) {
+    Map<String, NodeProperty> properties = new LinkedHashMap<>(facts);
+    properties.computeIfPresent(
+        AuthorizerSettings.CLASS_NAME_PROPERTY,
+        (name, written) -> guard.replacedClass().map(written::withValue).orElse(null));
+    return properties;
   }
 }

@@ -35,6 +35,12 @@ public record NodeProperty(
     return new NodeProperty(name, text, text, location, location, origin, Optional.empty());
   }
 
+  /** Returns a copy in which another value is written at the same location. */
+  NodeProperty withValue(String value) {
+    ShellText written = ShellText.of(value);
+    return new NodeProperty(name, written, written, keyLocation, valueLocation, origin, variable);
+  }
+
   NodeProperty withText(ShellText newText) {
     return new NodeProperty(
         name, newText, writtenText, keyLocation, valueLocation, origin, variable);

@@ -37,11 +37,21 @@ public record Probe(String field, YamlMap node, SourceLocation location) {
         : Optional.empty();
   }
 
-  /** Returns the port of a {@code tcpSocket} or {@code httpGet} probe, resolving named ports. */
+  /** Returns the settings of the generated startup probe, or empty for any other probe. */
+  public Optional<ProgressProbe> asProgressProbe() {
+    return ProgressProbe.parse(node.textsAt("exec", "command"));
+  }
+
+  /**
+   * Returns the port of a {@code tcpSocket} or {@code httpGet} probe, resolving named ports, or of
+   * a {@link ProgressProbe}.
+   */
   public Optional<Integer> port(Container container) {
     String tcp = node.textAt("tcpSocket", "port");
     String port = tcp.isEmpty() ? node.textAt("httpGet", "port") : tcp;
-    return port.isEmpty() ? Optional.empty() : Ports.resolve(container, port);
+    return port.isEmpty()
+        ? asProgressProbe().map(ProgressProbe::port)
+        : Ports.resolve(container, port);
   }
 
   /** Returns the command of an exec probe, or an empty list for other probes. */

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint.rules.availability;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -51,6 +53,10 @@ public final class LivenessKillsStart implements TemplateRule {
     String help = probeSettingsHelp(
             first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)))
         + (startup.isPresent() ? "" : new ProbePrerequisites(node, reporter.bundle()).help());
+    Optional<ProgressProbe> progress = first.get().asProgressProbe();
+    if (timeout.isPresent() && progress.isPresent() && reporter.bundle().nodes().size() > 1) {
+      checkStallTime(node, first.get(), progress.get(), timeout.get() / 1000, reporter);
+    }
     // Skip a single combined broker and controller, because it does not wait for other quorum
     // voters.
     if (timeout.isPresent()
@@ -70,6 +76,23 @@ public final class LivenessKillsStart implements TemplateRule {
           .causedBy("KK5001");
     } else if (timeout.isPresent() && logSurvivesRestart(node)) {
       checkRecoveryTime(node, first.get(), budget, help, reporter);
+    }
+  }
+
+  /** Reports a probe that gives up while a broker waits for the quorum, which is not progress. */
+  private static void checkStallTime(
+      KafkaNode node, Probe probe, ProgressProbe progress, long waitSeconds, Reporter reporter) {
+    if (progress.stallSeconds() < waitSeconds
+        && Probe.of(node.container(), "livenessProbe").isPresent()) {
+      reporter
+          .at(
+              probe.location(),
+              "the startup probe gives up after %s s without progress, but a starting broker may wait %s s for the quorum"
+                  .formatted(progress.stallSeconds(), waitSeconds))
+          .severity(Severity.WARNING)
+          .consequence("the liveness probe then restarts a broker that is only waiting")
+          .help("set the last argument of the startupProbe's command to \"%s\" or more"
+              .formatted(waitSeconds));
     }
   }
 
