@@ -3013,3 +3013,109 @@ log: |
 state: killed broker whose termination message is the end of its log
 at: [kafka-1]
 kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: Error, message: "ition=t-0] Rolled new log segment at offset 750 in 2 ms."}}}
+---
+state: failed file system that the agent takes for a damaged snapshot
+at: [kafka-1]
+kafka: {restartCount: 1, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}, lastState: {terminated: {exitCode: 1}}}
+usage: {kafka-1: disk.failing=1 scrub.completed=0 hold.DAMAGE=1 damage.SNAPSHOT.__cluster_metadata-0=7200}
+---
+state: failed file system that an older agent takes for a damaged snapshot
+at: [kafka-1]
+kafka: {restartCount: 1, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}, lastState: {terminated: {exitCode: 1}}}
+usage: {kafka-1: scrub.completed=0 hold.DAMAGE=1 damage.SNAPSHOT.__cluster_metadata-0=7200}
+previous: |
+  [2026-12-20 18:43:50,444] ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  org.apache.kafka.common.errors.KafkaStorageException: Error while appending records to __cluster_metadata-0 in dir /var/lib/kafka/data/kraft
+  Caused by: java.io.IOException: Input/output error
+---
+state: failed file system without a readable meta.properties
+at: [kafka-1]
+kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  kafka-1 cannot write to its disk: java.nio.file.FileSystemException: /var/lib/kafka/data/kraft/disk-probe: Input/output error
+  [2026-12-20 18:44:05,456] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)
+  java.lang.RuntimeException: No readable meta.properties files found.
+---
+state: test write that fails for lack of a permission
+at: [kafka-1]
+kafka: {state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+usage: {kafka-1: disk.failing=1}
+log: |
+  kafka-1 cannot write to its disk: java.nio.file.AccessDeniedException: /var/lib/kafka/data/kraft/disk-probe
+---
+state: failing disk of a broker that is needed for writes
+usage: {kafka-1: disk.failing=1}
+partitions: "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+---
+state: recovery after the reboot that has repaired a file system
+at: [kafka-1]
+kafka: {restartCount: 4, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}, lastState: {terminated: {exitCode: 255, reason: Unknown}}}
+usage: {kafka-1: start.logs.total=6 start.logs.loaded=0 start.bytes.total=4617089843 start.bytes.loaded=0 start.seconds=0}
+previous: |
+  kafka-1 cannot write to its disk: java.nio.file.FileSystemException: /var/lib/kafka/data/kraft/disk-probe: Input/output error
+---
+state: long recovery after a kill, with unrelated errors
+at: [kafka-1]
+kafka: {restartCount: 1, state: {running: {startedAt: "2026-12-20T18:25:00Z"}}, lastState: {terminated: {exitCode: 137, reason: Error}}}
+usage: {kafka-1: start.logs.total=6 start.logs.loaded=4 start.bytes.total=4617089843 start.bytes.loaded=3221225472 start.seconds=1150}
+log: |
+  [2026-12-20 18:44:41,000] ERROR Error getting JMX attribute 'Value' (org.apache.kafka.common.metrics.JmxReporter)
+  java.lang.NullPointerException
+  [2026-12-20 18:44:46,000] ERROR Error getting JMX attribute 'Value' (org.apache.kafka.common.metrics.JmxReporter)
+  java.lang.NullPointerException
+  [2026-12-20 18:44:51,000] ERROR Error getting JMX attribute 'Value' (org.apache.kafka.common.metrics.JmxReporter)
+  java.lang.NullPointerException
+---
+state: long recovery of an older bundle
+at: [kafka-1]
+kafka: {state: {running: {startedAt: "2026-12-20T18:10:00Z"}}}
+log: |
+  [2026-12-20 18:10:20,000] INFO Recovering 6 logs from /var/lib/kafka/data/kraft since no clean shutdown file was found (kafka.log.LogManager)
+  [2026-12-20 18:40:00,000] INFO Completed load of Log(dir=/var/lib/kafka/data/kraft/big-3) with 1 segments in 180000ms (4/6 completed in /var/lib/kafka/data/kraft) (kafka.log.LogManager)
+---
+state: stalled recovery of an older bundle
+at: [kafka-1]
+kafka: {state: {running: {startedAt: "2026-12-20T18:10:00Z"}}}
+log: |
+  [2026-12-20 18:10:20,000] INFO Recovering 6 logs from /var/lib/kafka/data/kraft since no clean shutdown file was found (kafka.log.LogManager)
+---
+state: recovery that the startup probe of an older bundle has killed
+at: [kafka-1]
+kafka: {restartCount: 1, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}, lastState: {terminated: {exitCode: 137, finishedAt: "2026-12-20T18:43:59Z"}}}
+events: [{reason: Killing, message: "Container kafka failed startup probe, will be restarted"}]
+previous: |
+  [2026-12-20 18:40:00,000] INFO Completed load of Log(dir=/var/lib/kafka/data/kraft/big-3) with 1 segments in 180000ms (4/6 completed in /var/lib/kafka/data/kraft) (kafka.log.LogManager)
+  [2026-12-20 18:43:10,000] INFO Terminating process due to signal SIGTERM (org.apache.kafka.common.utils.LoggingSignalHandler)
+  [2026-12-20 18:43:11,000] ERROR [BrokerServer id=1] Fatal error during broker startup. Prepare to shutdown (kafka.server.BrokerServer)
+  java.lang.NullPointerException
+log: |
+  [2026-12-20 18:44:20,000] INFO Recovering 6 logs from /var/lib/kafka/data/kraft since no clean shutdown file was found (kafka.log.LogManager)
+---
+state: stalled recovery that the liveness probe has ended
+at: [kafka-1]
+kafka: {restartCount: 1, state: {running: {startedAt: "2026-12-20T18:44:50Z"}}, lastState: {terminated: {exitCode: 137, finishedAt: "2026-12-20T18:44:49Z"}}}
+events: [{reason: Killing, message: "Container kafka failed liveness probe, will be restarted"}]
+previous: |
+  [2026-12-20 18:26:20,000] INFO Recovering 6 logs from /var/lib/kafka/data/kraft since no clean shutdown file was found (kafka.log.LogManager)
+---
+state: held broker whose startup probe has given way to the liveness probe
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:29:30Z"}}}
+usage: {kafka-2: newDisk.waiting=1 holdSeconds.NEW_DISK=920}
+---
+state: broker that copies partitions long after a burst of warnings
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:35:00Z"}}}
+events:
+  - {reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 copies 1 of 2 partitions\n"}
+usage: {kafka-2: traffic.replicationBytesIn=20971520}
+log: |
+  [2026-12-20 18:36:04,444] INFO [KafkaRaftServer nodeId=2] Kafka Server started (kafka.server.KafkaRaftServer)
+  [2026-12-20 18:37:04,444] WARN Connection to node 1 could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
+  [2026-12-20 18:37:05,444] WARN Connection to node 1 could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
+  [2026-12-20 18:37:06,444] WARN Connection to node 1 could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)
+partitions: |
+  Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1
+  Topic: t Partition: 1 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
+options: |
+  {"brokers":[{"broker":0,"logDirs":[{"partitions":[{"partition":"t-0","size":4294967296},{"partition":"t-1","size":104857600}]}]},{"broker":2,"logDirs":[{"partitions":[{"partition":"t-0","size":1073741824},{"partition":"t-1","size":104850000}]}]}]}

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  *   <li>{@code events}: maps with {@code reason}, {@code message} and {@code time}; {@code of}
  *       attaches the event to another object, such as {@code StatefulSet/kafka}
  *   <li>{@code log}: the log of the unready container
+ *   <li>{@code previous}: the log of the previous container
  *   <li>{@code bundle}: the committed manifests, either a directory next to {@code states.yaml} or
  *       a golden bundle; defaults to {@code smallest}
  *   <li>{@code changes}: merge patches, keyed by object; null deletes the object. To replace a
@@ -409,11 +410,9 @@ final class SimulatedKubernetes implements ClusterQueries {
     }
     return new QueryResult(
         states.stream()
-            .filter(state -> !isPrevious
-                && (state.itemsAt("at").isEmpty()
-                    || state.itemsAt("at").stream()
-                        .anyMatch(each -> each.textAt().equals(pod))))
-            .map(state -> state.textAt("log"))
+            .filter(state -> (state.itemsAt("at").isEmpty()
+                || state.itemsAt("at").stream().anyMatch(each -> each.textAt().equals(pod))))
+            .map(state -> state.textAt(isPrevious ? "previous" : "log"))
             .collect(Collectors.joining()),
         "");
   }

@@ -80,17 +80,9 @@ public final class DiskErrors {
                   "otherwise, configure the program to write to a directory that is already"
                       + " writable")),
       KnownError.of(
-          "all log dirs in|[Ii]nput/output error|Structure needs cleaning|Stale file"
+          "all log dirs in|log dir \\S+ has failed|[Ii]nput/output error|I/O error$|Structure needs cleaning|Stale file"
               + " handle|Transport endpoint is not connected",
-          (error, match) -> Problem.error("Kafka cannot read or write its disk")
-              .withHelp("keep the PVC for now, because the records may be intact")
-              .withSteps(
-                  inspectStorage(error.nodeName()),
-                  "repair the storage. If the file system needs fsck, take a snapshot or a"
-                      + " copy first",
-                  error.remountAdvice(),
-                  "only if the disk cannot be repaired, follow docs/replace-a-disk.md")
-              .withTraits(Trait.REPLACES_DISK)),
+          (error, match) -> failingDisk(error)),
       KnownError.of(
           "AccessDeniedException|Permission denied|Operation not permitted",
           (error, match) -> Problem.error("Kafka has no permission to read or write a file")
@@ -288,6 +280,17 @@ public final class DiskErrors {
               .withTraits(Trait.REPLACES_DISK))));
 
   private DiskErrors() {}
+
+  public static Problem failingDisk(ErrorContext error) {
+    return Problem.error("Kafka's disk on node " + error.nodeName() + " fails with I/O errors")
+        .withHelp("keep the PVC and all files, because the records are probably intact")
+        .withSteps(
+            inspectStorage(error.nodeName()),
+            "repair the storage. If the file system needs fsck, take a snapshot or a copy first",
+            error.remountAdvice(),
+            "only if the errors return, follow docs/replace-a-disk.md")
+        .withTraits(Trait.REPLACES_DISK);
+  }
 
   private static String fullDiskHelp(ErrorContext error) {
     return Help.lines("free space on node " + error.nodeName(), error.advice().freeDiskSpace());

@@ -67,9 +67,13 @@ public record ErrorContext(
     return new PodDeletion(context).safeDeletionAdvice(List.of(pod));
   }
 
+  /** Returns the step after the repair of a disk. A new pod does not remount a local volume. */
   String remountAdvice() {
-    return Help.sentences(
-        "the volume is mounted again only when the pod is recreated", deletionAdvice());
+    String remount = "if the file system has shut down or is read-only, unmount and mount it";
+    return new PodDeletion(context)
+        .findObstacleToReboot(nodeName())
+        .map(obstacle -> remount + ". Do not reboot " + nodeName() + " now, because " + obstacle)
+        .orElse(remount + ", or reboot " + nodeName() + ". Kafka then starts by itself");
   }
 
   int replicas() {

@@ -38,7 +38,7 @@ public record HoldAdvice(StatusContext context) {
 
   private Optional<String> describeStart(PodState pod, Reason reason) {
     Hold hold = holdOf(pod, reason);
-    // The startup probe restarts a held container, and the agent then counts from zero.
+    // A probe restarts a held container, and the agent then counts from zero.
     String subject = pod.restarts() == 0 ? pod.name() : "the current container of " + pod.name();
     return context
         .startOf(hold)

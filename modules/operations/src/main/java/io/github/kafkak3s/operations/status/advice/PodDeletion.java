@@ -4,6 +4,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.GitOpsOwner;
+import io.github.kafkak3s.operations.status.model.LogLoading;
 import io.github.kafkak3s.operations.status.model.Partition;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.Restarter;
@@ -272,6 +273,16 @@ public record PodDeletion(StatusContext context) {
         .toList();
   }
 
+  /** Returns the reason against rebooting a Kubernetes node now. */
+  Optional<String> findObstacleToReboot(String node) {
+    return context.kafkaPods(pod -> pod.nodeName().equals(node) && pod.isServing()).stream()
+        .flatMap(pod -> describeQuorumLoss(pod)
+            .or(() -> describeReplicaRisk(pod))
+            .map(impact -> "that would stop " + pod.name() + ", and " + impact)
+            .stream())
+        .findFirst();
+  }
+
   /** Describes the impact of deleting a pod now, or returns empty if deleting it is safe. */
   Optional<String> deletionImpact(PodState pod) {
     if (new DiskDeletion(context).losesDataWithPod(pod)) {
@@ -288,9 +299,11 @@ public record PodDeletion(StatusContext context) {
     boolean isStarting = pod.runningContainer().isPresent()
         ? !context.isOlderThan(pod.runningSince(), NORMAL_STARTUP_MINUTES)
         : context.wasCreatedWithin(pod.object(), NORMAL_STARTUP_MINUTES);
-    boolean isWell = context.relevantWarnings(context.log(pod)).stream()
-        .allMatch(each -> KafkaErrors.mayBeTransient(each));
-    if (!pod.isServing() && isStarting && isWell) {
+    boolean isWell =
+        context.relevantWarnings(pod).stream().allMatch(each -> KafkaErrors.mayBeTransient(each));
+    boolean isLoading =
+        LogLoading.of(context, pod).filter(each -> !each.isStalled()).isPresent();
+    if (!pod.isServing() && (isLoading || (isStarting && isWell))) {
       return Optional.of("it is still starting and would have to start over");
     }
     if (!pod.isServing()) {

@@ -8,14 +8,17 @@ import java.util.List;
 final class StartupErrors {
 
   static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(List.of(
+      // A memory limit ends in an OOM kill, not in the failure of an allocation below a megabyte.
       KnownError.of(
-          "OutOfMemoryError: Map failed",
+          "OutOfMemoryError: Map failed|Native memory allocation \\(\\w+\\) failed to \\w+ [0-9]{1,6} bytes",
           (error, match) -> Problem.error(
                   "Kafka maps more files into memory than its Kubernetes node allows"
                       + " (vm.max_map_count)")
               .withHelp(
-                  "on the node, run sysctl -w vm.max_map_count=262144. To keep the value after"
-                      + " a reboot, add it to /etc/sysctl.d")),
+                  "on " + error.nodeName()
+                      + ", run sysctl -w vm.max_map_count=1048576. To keep the value after"
+                      + " a reboot, add it to /etc/sysctl.d",
+                  "each segment needs a mapping, so also check for topics with a small segment.ms or segment.bytes")),
       KnownError.of(
           "OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$",
           (error, match) -> Problem.error("Kafka ran out of heap memory")
@@ -25,7 +28,7 @@ final class StartupErrors {
               .withRule("KK7010")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(
-          "insufficient memory for the Java|Could not reserve enough space|Cannot"
+          "insufficient memory for the Java|Native memory allocation|Could not reserve enough space|Cannot"
               + " allocate memory",
           (error, match) -> Problem.error(
                   "The JVM cannot allocate its heap, because the memory limit is too low")

@@ -19,6 +19,8 @@ enum Check {
   /** Skipped if a NetworkPolicy explains the failed probes. */
   POD_NETWORK(ExplainedBy.NOTHING),
   STOPPED_BY_CLOCK(ExplainedBy.NOTHING),
+  FAILING_DISKS(ExplainedBy.NOTHING),
+  /** Skips the pods whose disk fails. */
   REPORTED_DAMAGE(ExplainedBy.NOTHING),
   LOGGED_DAMAGE(ExplainedBy.NOTHING),
   CERTIFICATE_ERRORS(ExplainedBy.NOTHING),

@@ -11,6 +11,7 @@ import io.github.kafkak3s.operations.status.diagnosis.capacity.DiskBottlenecks;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.FullDisks;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.StalledDisks;
 import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificateProblems;
+import io.github.kafkak3s.operations.status.diagnosis.damage.FailingDisks;
 import io.github.kafkak3s.operations.status.diagnosis.damage.LoggedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.damage.ReportedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
@@ -122,6 +123,7 @@ public final class Diagnosis {
   }
 
   private void checkDamage() {
+    results.put(Check.FAILING_DISKS, new FailingDisks(context).findProblems());
     results.put(Check.REPORTED_DAMAGE, new ReportedDamage(context).findProblems());
     LoggedDamage logged = new LoggedDamage(context);
     results.put(Check.LOGGED_DAMAGE, logged.diagnoseFailingReads());

@@ -136,6 +136,16 @@ public record AgentFindings(Map<String, Long> values) {
     return Optional.ofNullable(values.get("clock.steppedBackMillis")).map(Duration::ofMillis);
   }
 
+  /** Returns whether the agent's test write fails, although the disk has free space. */
+  public boolean isDiskFailing() {
+    return values.getOrDefault("disk.failing", 0L) != 0;
+  }
+
+  /** Returns the rate at which the broker receives records from leaders; 0 if unknown. */
+  public long replicationBytesPerSecond() {
+    return values.getOrDefault("traffic.replicationBytesIn", 0L);
+  }
+
   /** Returns whether the agent may elect leaders and restart Kafka without a request. */
   public boolean recoversAutomatically() {
     return values.getOrDefault("automaticRecovery", 1L) != 0;

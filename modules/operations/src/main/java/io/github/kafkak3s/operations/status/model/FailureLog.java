@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.operations.status.text.Timestamps;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,26 @@ public final class FailureLog {
       "Encountered fatal fault",
       "Exception in thread \"main\"",
       "Received a fatal error",
-      "Shutting down because");
+      "Shutting down because",
+      "Shutdown broker because",
+      "Native memory allocation (");
+
+  /** Matches Kafka's last message after an I/O exception has taken a log directory offline. */
+  private static final Pattern LOG_DIRECTORY_FAILURE =
+      Pattern.compile("(Shutdown broker|Shutting down) because .*log dir");
+
+  /** Matches the entry with the exception that takes a log directory offline. */
+  private static final Pattern LOG_DIRECTORY_ERROR =
+      Pattern.compile("LogDirFailureChannel|Error while .* in dir |Failed to create or validate");
+
+  private static final Pattern IO_ERROR = Pattern.compile(
+      "[Ii]nput/output error|I/O error$|Structure needs cleaning|Stale file handle");
+
+  /** The time before the end of a process in which an error can have caused that end. */
+  private static final Duration FINAL_PERIOD = Duration.ofSeconds(30);
+
+  /** Errors after this message are consequences of the signal. */
+  private static final String SIGNAL = "Terminating process due to signal";
 
   /**
    * Matches error messages that the JVM, the shell or a start script prints before Kafka starts.
@@ -87,6 +107,8 @@ public final class FailureLog {
 
   private static final int RECENT_LINES = 400;
 
+  private static final String STARTED = "Kafka Server started";
+
   /**
    * Matches errors that do not go away by themselves: a mismatched cluster id or a duplicate node
    * id. Kafka logs some of them at INFO level.
@@ -96,11 +118,17 @@ public final class FailureLog {
 
   private static final int MIN_REPEATS = 3;
 
+  /** The time in which a warning must occur {@link #MIN_REPEATS} times. */
+  private static final Duration REPEAT_PERIOD = Duration.ofMinutes(10);
+
   /**
-   * A message that is ignored as a failure cause: a controller logs it at ERROR level on a busy
-   * machine, but keeps running.
+   * Matches the entries that neither stop Kafka nor make it unready: the failure of a single
+   * request, such as a write that the space guard rejects, a slow controller event, and retention
+   * or compaction that skips a partition.
    */
-  private static final String SLOW_EVENT = "Exceptionally slow controller event";
+  private static final Pattern SURVIVABLE = Pattern.compile(
+      "Error processing append operation|Unexpected error handling request|Error when handling request"
+          + "|Exceptionally slow controller event|contains future timestamp|as uncleanable");
 
   /** A warning of log recovery, which cuts the segment off and continues. */
   private static final String RECOVERED_SEGMENT = "Found invalid messages in log segment";
@@ -110,7 +138,12 @@ public final class FailureLog {
       Pattern.compile("Error from server.*|unable to retrieve container logs .*");
 
   /** A pattern match in a log line, with the line's timestamp. */
-  public record TimedMatch(Instant time, MatchResult match) {}
+  public record TimedMatch(Instant time, MatchResult match) {
+    /** Returns a group that consists of at most 18 digits. */
+    public long number(int group) {
+      return Long.parseLong(match.group(group));
+    }
+  }
 
   private final List<String> lines;
 
@@ -143,23 +176,97 @@ public final class FailureLog {
         && (EXCEPTION_LINE.matcher(line).matches() || STACK_FRAME.matcher(line).matches());
   }
 
-  /** Returns the failure message with its cause, or empty if the log shows no failure. */
+  /**
+   * Returns the error with which a process has ended itself, with its cause. Without a fatal
+   * message, that is the first error of the log's final seconds that Kafka is not known to survive.
+   */
   public Optional<String> findFailureReason() {
-    for (String sign : FATAL_MESSAGES) {
-      Optional<Integer> fatal = indexOfFirstLine(line -> line.contains(sign));
-      if (fatal.isPresent()) {
-        return fatal.map(this::errorMessageAt);
-      }
-    }
-    Predicate<String> isPlainError = line -> !LOG_ENTRY.matcher(line).matches()
+    return findFatalError().or(() -> {
+      List<Integer> last = finalLinesBefore(endOfOwnRun());
+      return firstOf(last, line -> parseLogLevel(line).matches("ERROR|FATAL"))
+          .map(this::errorMessageAt)
+          .or(() -> firstOf(last, line -> GENERIC_JVM_ERROR.matcher(line).find())
+              .map(this::jvmStartupCause))
+          .or(() -> firstOf(last, FailureLog::isPlainError).map(this::errorMessageAt));
+    });
+  }
+
+  /** Returns the cause of a message that always ends the process. */
+  public Optional<String> findFatalError() {
+    List<Integer> own = IntStream.range(0, endOfOwnRun()).boxed().toList();
+    return FATAL_MESSAGES.stream()
+        .flatMap(sign -> firstOf(own, line -> line.contains(sign)).stream())
+        .findFirst()
+        .map(fatal -> errorMessageAt(findDiskErrorBefore(fatal, own).orElse(fatal)));
+  }
+
+  /**
+   * Finds the error of the disk that has led to a fatal message. The message itself only says that
+   * a log directory has failed, or that a file is missing or damaged.
+   */
+  private Optional<Integer> findDiskErrorBefore(int fatal, List<Integer> own) {
+    return firstOf(own, line -> LOG_DIRECTORY_FAILURE.matcher(line).find())
+        .flatMap(
+            failure -> firstOf(finalLinesBefore(failure + 1), LOG_DIRECTORY_ERROR.asPredicate()))
+        .or(() -> firstOf(finalLinesBefore(fatal + 1), FailureLog::isIoError));
+  }
+
+  /** Returns the agent's message that it cannot write to the disk, or else the first I/O error. */
+  public Optional<String> findDiskError() {
+    return lines.stream()
+        .filter(ReleasedMessage.DISK_UNWRITABLE::appearsIn)
+        .findFirst()
+        .or(() -> lines.stream().filter(FailureLog::isIoError).findFirst())
+        .map(line -> maskedMessage(parseExceptionMessage(line)));
+  }
+
+  public static boolean isIoError(String message) {
+    return IO_ERROR.matcher(message).find();
+  }
+
+  private static boolean isPlainError(String line) {
+    return !LOG_ENTRY.matcher(line).matches()
         && (EXCEPTION_LINE.matcher(line).matches()
             || STARTUP_ERROR.matcher(line).find());
-    return indexOfFirstLine(
-            line -> parseLogLevel(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
-        .map(this::errorMessageAt)
-        .or(() -> indexOfFirstLine(line -> GENERIC_JVM_ERROR.matcher(line).find())
-            .map(this::jvmStartupCause))
-        .or(() -> indexOfFirstLine(isPlainError).map(this::errorMessageAt));
+  }
+
+  /** Returns the number of lines that were logged before any signal. */
+  private int endOfOwnRun() {
+    return (int) lines.stream().takeWhile(line -> !line.contains(SIGNAL)).count();
+  }
+
+  /**
+   * Returns the indexes of the lines before an index that were logged in the {@link #FINAL_PERIOD},
+   * and after Kafka had started. Leaves out the entries that Kafka survives.
+   */
+  private List<Integer> finalLinesBefore(int end) {
+    Instant start = lastTimestamp(lines.subList(0, end))
+        .map(time -> time.minus(FINAL_PERIOD))
+        .orElse(Instant.MIN);
+    List<Integer> indexes = new ArrayList<>();
+    boolean isSurvived = false;
+    for (int i = 0; i < end; i++) {
+      String line = lines.get(i);
+      if (line.contains(STARTED)) {
+        indexes.clear();
+      }
+      if (parseTimestamp(line).filter(start::isAfter).isPresent()) {
+        indexes.clear();
+        isSurvived = true;
+      } else if (!isPartOfStackTrace(line)) {
+        isSurvived = SURVIVABLE.matcher(line).find();
+      }
+      if (!isSurvived) {
+        indexes.add(i);
+      }
+    }
+    return indexes;
+  }
+
+  private static Optional<Instant> lastTimestamp(List<String> lines) {
+    return lines.stream()
+        .flatMap(line -> parseTimestamp(line).stream())
+        .reduce((before, last) -> last);
   }
 
   /** Returns the actual cause printed next to a generic JVM startup error. */
@@ -173,8 +280,8 @@ public final class FailureLog {
     return hint.startsWith("Did you mean") ? cause + ". " + hint : cause;
   }
 
-  private Optional<Integer> indexOfFirstLine(Predicate<String> filter) {
-    return lines.stream().filter(filter).findFirst().map(lines::indexOf);
+  private Optional<Integer> firstOf(List<Integer> indexes, Predicate<String> filter) {
+    return indexes.stream().filter(index -> filter.test(lines.get(index))).findFirst();
   }
 
   public Optional<String> rootCause() {
@@ -193,6 +300,11 @@ public final class FailureLog {
         .flatMap(voters -> Stream.of(voters.split(", ?")))
         .map(id -> Digits.parseOrMinusOne(id, 9))
         .toList();
+  }
+
+  /** Returns the pattern matches in all lines with a timestamp. */
+  public List<TimedMatch> matches(Pattern pattern) {
+    return matchesSince(Instant.MIN, pattern).toList();
   }
 
   /** Returns the pattern matches in lines logged after the given time. */
@@ -289,9 +401,9 @@ public final class FailureLog {
     return entry.matches() ? entry.group(1) : "";
   }
 
-  /** Returns whether the broker has logged that it is recovering from an unclean shutdown. */
-  public boolean isRecovering() {
-    return lines.stream().anyMatch(line -> line.contains("no clean shutdown file was found"));
+  /** Returns whether any line has Kafka's log format. */
+  public boolean hasEntries() {
+    return lastTimestamp(lines).isPresent();
   }
 
   public boolean hasMessage(ReleasedMessage message, String value) {
@@ -308,7 +420,7 @@ public final class FailureLog {
   }
 
   private Optional<String> findKafkaStartedLine() {
-    return lines.stream().filter(line -> line.contains("Kafka Server started")).findFirst();
+    return lines.stream().filter(line -> line.contains(STARTED)).findFirst();
   }
 
   /** Returns the last non-blank line that is not a stack frame. */
@@ -325,7 +437,8 @@ public final class FailureLog {
    * Returns the exception that follows a line, or the line's own message if no exception follows.
    */
   private String errorMessageAt(int start) {
-    String own = maskedMessage(lines.get(start));
+    // The JVM prints its crash report as a comment.
+    String own = maskedMessage(lines.get(start)).replaceFirst("^# ", "");
     List<String> thrown = new ArrayList<>();
     // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
     String ofKafka = "";
@@ -392,27 +505,28 @@ public final class FailureLog {
   }
 
   /**
-   * Returns the warnings that occur at least three times in the recent lines, and at least once in
-   * the last minute of the log. The most frequent warning comes first.
+   * Returns the warnings that still repeat. Such a warning occurs at least three times in the last
+   * ten minutes of the log, once in its last minute, and once in the two minutes before
+   * {@code now}. The most frequent warning comes first.
    *
+   * @param now the time on the pod's clock, or the time at which the process ended
    * @param certificateLoadTime the time at which the pods loaded their current certificates;
    *     earlier TLS errors are ignored, because they concern pods that have since been replaced
    */
-  List<String> repeatedWarnings(Instant certificateLoadTime) {
+  List<String> repeatedWarnings(Instant now, Instant certificateLoadTime) {
     Map<String, List<String>> kinds = new LinkedHashMap<>();
     Map<String, Instant> last = new HashMap<>();
-    Instant end = lines.stream()
-        .flatMap(line -> parseTimestamp(line).stream())
-        .reduce((before, after) -> after)
-        .orElse(Instant.MAX);
+    Instant end = lastTimestamp(lines).orElse(now);
     for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
       String level = parseLogLevel(lines.get(i));
+      Instant time = parseTimestamp(lines.get(i)).orElse(end);
       if (!level.isEmpty()
+          && time.plus(REPEAT_PERIOD).isAfter(end)
+          && !SURVIVABLE.matcher(lines.get(i)).find()
           && (!level.matches("INFO|DEBUG|TRACE")
               || ID_CONFLICT.matcher(lines.get(i)).find())) {
         String words = errorMessageAt(i);
         String kind = words.replaceAll("[0-9]+", "0");
-        Instant time = parseTimestamp(lines.get(i)).orElse(end);
         if (time.isAfter(certificateLoadTime) || !isTlsError(words)) {
           kinds.computeIfAbsent(kind, each -> new ArrayList<>()).add(words);
           last.put(kind, time);
@@ -421,7 +535,8 @@ public final class FailureLog {
     }
     return kinds.entrySet().stream()
         .filter(each -> each.getValue().size() >= MIN_REPEATS
-            && last.get(each.getKey()).plusSeconds(60).isAfter(end))
+            && last.get(each.getKey()).plusSeconds(60).isAfter(end)
+            && last.get(each.getKey()).plusSeconds(120).isAfter(now))
         .map(Map.Entry::getValue)
         .sorted(Comparator.comparing(each -> -each.size()))
         .flatMap(List::stream)

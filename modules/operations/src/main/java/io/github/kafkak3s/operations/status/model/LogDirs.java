@@ -57,6 +57,22 @@ public record LogDirs(Map<Integer, List<Disk>> disks) {
         .orElse(0);
   }
 
+  /**
+   * Returns how much of its partitions a broker has, measured against the leaders. A replica that
+   * is in sync counts as complete. The total is 0 if the broker's disks are unknown.
+   */
+  public Progress copiedBytes(int broker, List<Partition> partitions) {
+    Progress sum = Progress.NONE;
+    for (Partition each : partitions) {
+      if (disks.containsKey(broker) && each.replicas().contains(broker)) {
+        long total = replicaBytes(each, each.leader());
+        long own = each.inSync().contains(broker) ? total : replicaBytes(each, broker);
+        sum = sum.plus(new Progress(Math.min(own, total), total));
+      }
+    }
+    return sum;
+  }
+
   /** Returns the size of each topic's replicas on a broker. */
   public Map<String, Long> bytesByTopic(int broker) {
     Map<String, Long> sizes = new TreeMap<>();

@@ -31,6 +31,8 @@ public enum ReleasedMessage {
   PROBE_QUERY_TIMEOUT("does not respond to kafka-topics\\.\\s*$"),
   /** The agent has shut down a broker whose disk hangs. Group: the pod. */
   DISK_HUNG("Shutting down because the disk of (\\S+) has not completed a write"),
+  /** The agent's test write has failed at the start of the container. */
+  DISK_UNWRITABLE("\\S+ cannot write to its disk: "),
   /** A broker has left ISRs. Groups: the pod and the partition count. */
   OUT_OF_SYNC("(\\S+) has fallen out of sync on (\\d+ of \\d+ partitions)"),
   /** A broker is fenced. Group: the pod. */

@@ -235,11 +235,16 @@ public record StatusContext(
         .orElse(Instant.EPOCH);
   }
 
+  /** Returns the warnings that a pod's running container still repeats. */
+  public List<String> relevantWarnings(PodState pod) {
+    return relevantWarnings(log(pod), clockOf(pod));
+  }
+
   /**
-   * Returns the repeated warnings in a log. TLS warnings are ignored until all terminating pods are
-   * gone, because their replacements use the current certificate.
+   * Returns the warnings that a log still repeated at the given time. TLS warnings are ignored
+   * until all terminating pods are gone, because their replacements use the current certificate.
    */
-  public List<String> relevantWarnings(FailureLog log) {
+  public List<String> relevantWarnings(FailureLog log, Instant now) {
     boolean isReplacing = kafkaPods().stream()
         .anyMatch(pod -> pod.runningContainer().isPresent()
             && pod.isTerminating()
@@ -247,7 +252,7 @@ public record StatusContext(
     Instant loaded = certificatesInUse().stream()
         .map(CertificateInUse::propagationDeadline)
         .reduce(latestKafkaStartTime(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-    return log.repeatedWarnings(isReplacing ? Instant.MAX : loaded);
+    return log.repeatedWarnings(now, isReplacing ? Instant.MAX : loaded);
   }
 
   /**

@@ -1,12 +1,10 @@
 package io.github.kafkak3s.operations.status.diagnosis.damage;
 
-import io.github.kafkak3s.operations.status.advice.DiskErrors;
 import io.github.kafkak3s.operations.status.advice.HoldAdvice;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
 import io.github.kafkak3s.operations.status.advice.ReplicaRepair;
 import io.github.kafkak3s.operations.status.model.AgentFindings;
 import io.github.kafkak3s.operations.status.model.AgentFindings.Damage;
-import io.github.kafkak3s.operations.status.model.AgentFindings.DamageKind;
 import io.github.kafkak3s.operations.status.model.Hold;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -24,7 +22,10 @@ public record ReportedDamage(StatusContext context) {
   public List<Problem> findProblems() {
     List<Problem> problems = new ArrayList<>();
     diagnoseTwoInstallations().ifPresent(problems::add);
-    context.kafkaPods().forEach(pod -> problems.addAll(diagnoseDisks(pod)));
+    FailingDisks failing = new FailingDisks(context);
+    context
+        .kafkaPods(pod -> !failing.explainsDamage(pod))
+        .forEach(pod -> problems.addAll(diagnoseDisks(pod)));
     return problems;
   }
 
@@ -64,9 +65,6 @@ public record ReportedDamage(StatusContext context) {
     }
     if (isHeld) {
       problem = problem.withEffect("will not start until the damage is repaired");
-    }
-    if (damage.stream().anyMatch(each -> each.kind() == DamageKind.UNREADABLE)) {
-      problem = problem.withMoreHelp(DiskErrors.inspectStorage(pod.nodeName()));
     }
     return problem.withEvidenceSample(
         damage.stream().map(DamageMessages::describe).toList());

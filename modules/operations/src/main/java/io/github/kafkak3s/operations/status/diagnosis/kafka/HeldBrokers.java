@@ -36,7 +36,10 @@ public record HeldBrokers(StatusContext context) {
 
   /** Returns the hold that explains best why a broker waits. A new disk also has short logs. */
   Optional<Hold> holdOf(PodState pod) {
-    if (pod.isServing() || !context.committed().isBrokerPod(pod.name())) {
+    // The startup probe of a held container also succeeds, so that the liveness probe restarts it.
+    if (pod.isReady()
+        || context.log(pod).hasStarted()
+        || !context.committed().isBrokerPod(pod.name())) {
       return Optional.empty();
     }
     return Stream.of(Reason.NEW_DISK, Reason.SHORT_LOG, Reason.COMPARING)

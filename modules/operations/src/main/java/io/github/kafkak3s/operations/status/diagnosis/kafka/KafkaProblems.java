@@ -1,14 +1,13 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
-import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.advice.RetentionRisk;
-import io.github.kafkak3s.operations.status.diagnosis.pods.ProcessMessages;
 import io.github.kafkak3s.operations.status.diagnosis.pods.ProcessProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.ProgressProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.MoveProblems;
 import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.DynamicBrokerSetting;
@@ -222,14 +221,10 @@ public record KafkaProblems(
     numbers.forEach((id, number) -> {
       String of = number + " of " + kafka.partitions().size() + " partitions";
       String pod = context.committed().podNameOf(id);
-      boolean isLong = context.kafkaPods().stream()
-          .anyMatch(
-              each -> each.name().equals(pod) && context.isOlderThan(each.runningSince(), 60));
       problems.add(
           context.committed().node(id).isEmpty()
               ? KafkaMessages.replicaOnRemovedNode(of, id)
-              : ProcessMessages.outOfSync(context, pod, of)
-                  .withSeverity(isLong ? Severity.WARNING : Severity.INFO));
+              : new ProgressProblems(context).diagnoseCatchUp(pod, of));
     });
     return problems;
   }
@@ -253,7 +248,7 @@ public record KafkaProblems(
     return context.kafkaPods().stream()
         .filter(pod -> pod.isReady() && names.contains(pod.name()))
         .flatMap(pod -> pod.runningContainer().stream()
-            .flatMap(each -> context.relevantWarnings(context.log(pod)).stream()
+            .flatMap(each -> context.relevantWarnings(pod).stream()
                 .limit(1)
                 .map(words -> problems.diagnoseLoggedWarning(pod, each, words)))
             .map(each -> each.withPods(List.of(pod.name()), "cannot replicate or vote")))

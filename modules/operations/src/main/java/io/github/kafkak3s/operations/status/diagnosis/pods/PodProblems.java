@@ -124,7 +124,10 @@ public record PodProblems(StatusContext context) {
   private boolean isFailurePast(PodState pod, ContainerState container, Termination termination) {
     boolean isKilled = termination.exitCode() > 128 && !termination.reason().equals("OOMKilled");
     if (isKilled && !context.findings(pod).holds().isEmpty()) {
-      // The startup probe restarts a container in which the agent holds Kafka back.
+      // A probe restarts a container in which the agent holds Kafka back.
+      return true;
+    }
+    if (isKilled && new ProcessProblems(context).isRecoveringFromKill(pod, container)) {
       return true;
     }
     // On a busy machine, one start can take much longer than the last to reach the same error.

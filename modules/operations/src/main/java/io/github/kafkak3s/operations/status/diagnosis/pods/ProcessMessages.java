@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.pods;
 
 import io.github.kafkak3s.operations.status.advice.Advice;
+import io.github.kafkak3s.operations.status.advice.DiskErrors;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
@@ -9,10 +10,10 @@ import io.github.kafkak3s.operations.status.problem.Trait;
 public final class ProcessMessages {
   private ProcessMessages() {}
 
-  public static Problem outOfSync(StatusContext context, String pod, String partitions) {
+  static Problem outOfSync(StatusContext context, String pod, String partitions) {
     return Problem.info("Broker " + pod + " is still catching up on " + partitions)
-        .withHelp("wait until the broker is in sync. If the number of partitions does not"
-            + " fall, read the broker's log: " + context.kubectlCommand("logs " + pod))
+        .withHelp("wait until the broker is in sync. If it makes no progress,"
+            + " read the broker's log: " + context.kubectlCommand("logs " + pod))
         .withQuotedValues(pod, partitions);
   }
 
@@ -71,11 +72,15 @@ public final class ProcessMessages {
         .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
   }
 
-  static Problem killedByProbe(String container, String probe) {
+  static Problem killedByProbe(StatusContext context, String container, String probe) {
+    String stalledStart = probe.equals("liveness") && context.committed().isGenerated()
+        ? "from defaults version 14, this probe also ends a start that has made no progress for 15 minutes"
+        : "";
     return Problem.error("The kubelet kills container \"" + container + "\", because its " + probe
             + " probe fails")
-        .withHelp("check why the container does not respond in time. If a broker needs longer"
-            + " to recover its logs, raise failureThreshold of the startup probe")
+        .withHelp(
+            "check why the container does not respond in time, and read the end of its previous log",
+            stalledStart)
         .withRule("KK7001")
         .withTraits(Trait.FOLLOWS_CPU_SHORTAGE)
         .withQuotedValues(container, probe);
@@ -87,10 +92,32 @@ public final class ProcessMessages {
             + context.kubectlCommand("logs -f " + pod));
   }
 
-  static Problem kafkaRecovers(StatusContext context, String pod) {
-    return Problem.info("Kafka is starting after an unclean shutdown")
-        .withHelp("wait until the broker has recovered its partitions. To watch its progress, run "
-            + context.kubectlCommand("logs -f " + pod));
+  static Problem loading(String pod, boolean isRecovery) {
+    return Problem.info(
+            isRecovery
+                ? pod + " is recovering its partitions after an unclean shutdown"
+                : pod + " is loading its partitions")
+        .withHelp("wait, and do not restart the pod, because it would have to start over");
+  }
+
+  static Problem loadingStalled(String pod, String node) {
+    return Problem.warning(pod + " has made no progress with loading its partitions for 15 minutes")
+        .withHelp("keep the PVC", DiskErrors.inspectStorage(node));
+  }
+
+  static Problem killedWhileLoading(StatusContext context, String probe) {
+    Advice advice = new Advice(context);
+    String upgrade = context.committed().isGenerated()
+        ? "from defaults version 14, the probe waits as long as Kafka makes progress (docs/upgrading.md)"
+        : "";
+    return Problem.error("The " + probe + " probe kills Kafka before it has loaded its partitions")
+        .withHelp(
+            advice.edit(
+                "raise failureThreshold of the startup probe with a spec.patches entry",
+                "add a startup probe, or raise its failureThreshold, to cover the whole recovery"),
+            upgrade)
+        .withRule("KK7001")
+        .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
   }
 
   static Problem probeTimeout() {

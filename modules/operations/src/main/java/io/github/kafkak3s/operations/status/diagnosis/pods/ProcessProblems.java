@@ -11,6 +11,7 @@ import io.github.kafkak3s.operations.status.model.ContainerState;
 import io.github.kafkak3s.operations.status.model.ContainerState.Termination;
 import io.github.kafkak3s.operations.status.model.Event;
 import io.github.kafkak3s.operations.status.model.FailureLog;
+import io.github.kafkak3s.operations.status.model.LogLoading;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -50,25 +51,32 @@ public record ProcessProblems(StatusContext context) {
       return ProcessMessages.stoppedForClock(pod.nodeName());
     }
     FailureLog log = failureLog(pod, container);
-    Optional<String> reason =
-        log.findFailureReason().or(() -> new FailureLog(termination.message()).findFailureReason());
-    Optional<Problem> warning = context.relevantWarnings(log).stream()
+    boolean isKilled = termination.exitCode() == 137 || termination.exitCode() == 143;
+    Optional<String> reason = isKilled
+        ? log.findFatalError()
+        : log.findFailureReason()
+            .or(() -> new FailureLog(termination.message()).findFailureReason());
+    Instant end = termination.finishedAt().orElse(Instant.MIN);
+    Optional<Problem> warning = context.relevantWarnings(log, end).stream()
         .findFirst()
         .map(words -> diagnoseLoggedWarning(pod, container, words).withSeverity(Severity.ERROR));
-    boolean isKilled = termination.exitCode() == 137 || termination.exitCode() == 143;
-    Optional<Problem> probe = isKilled ? diagnoseProbeKill(pod, container) : Optional.empty();
+    Optional<String> probe = isKilled ? findKillingProbe(pod, container) : Optional.empty();
     if (probe.isPresent()) {
       // Prefer a logged warning as the cause, because a process that is waiting for its peers fails
       // its probe however long the probe timeout is.
-      return warning
-          .map(cause -> context.lastFailedProbe(pod).map(cause::withEvidence).orElse(cause))
-          .orElseGet(() -> reason.map(probe.get()::withEvidence).orElse(probe.get()));
+      Problem problem = LogLoading.fromLog(log, end)
+          .map(loading -> diagnoseKilledLoading(pod, probe.get(), loading))
+          .or(() -> warning)
+          .orElseGet(() -> ProcessMessages.killedByProbe(context, container.name(), probe.get())
+              .withEvidence(reason.orElse("")));
+      return context.lastFailedProbe(pod).map(problem::withEvidence).orElse(problem);
     }
     if (reason.isPresent() && FailureLog.isQuorumFailure(reason.get())) {
       return warning.orElseGet(() -> ProcessMessages.cannotJoin()).withEvidence(reason.get());
     }
-    // A killed process leaves no message, so the kubelet fills in the end of the log.
-    String message = isKilled ? "" : termination.message().strip();
+    // If a process leaves no message, the kubelet fills in the end of the log.
+    boolean isOwnMessage = !isKilled && !new FailureLog(termination.message()).hasEntries();
+    String message = isOwnMessage ? termination.message().strip() : "";
     if (reason.isPresent() || !message.isEmpty()) {
       return diagnoseFailure(pod, container, reason.orElse(message));
     }
@@ -86,7 +94,11 @@ public record ProcessProblems(StatusContext context) {
     String name = container.name();
     Optional<KafkaNode> node = context.committed().node(pod.name());
     boolean isKafka = node.isPresent() && node.get().container().name().equals(name);
-    String effect = isKafka ? "Kafka does not start: " : "Container \"" + name + "\" fails: ";
+    String effect = "Container \"" + name + "\" fails: ";
+    if (isKafka) {
+      boolean hasRun = pod.isReady() || failureLog(pod, container).hasStarted();
+      effect = hasRun ? "Kafka exited: " : "Kafka does not start: ";
+    }
     return explainLogMessage(pod, name, reason, effect, "logs --previous ");
   }
 
@@ -150,15 +162,28 @@ public record ProcessProblems(StatusContext context) {
     return ProcessMessages.oomKilled(context, container.name(), available);
   }
 
-  private Optional<Problem> diagnoseProbeKill(PodState pod, ContainerState container) {
+  private Optional<String> findKillingProbe(PodState pod, ContainerState container) {
     return context.live().eventsOf(pod.object()).stream()
         .filter(event -> event.reason().equals("Killing"))
         .map(Event::message)
         .filter(message -> message.contains("probe") && message.contains(container.name()))
         .findFirst()
-        .map(message -> message.contains("startup") ? "startup" : "liveness")
-        .map(probe -> ProcessMessages.killedByProbe(container.name(), probe))
-        .map(problem -> context.lastFailedProbe(pod).map(problem::withEvidence).orElse(problem));
+        .map(message -> message.contains("startup") ? "startup" : "liveness");
+  }
+
+  /** The generated liveness probe runs during a start only if that start has stalled. */
+  private Problem diagnoseKilledLoading(PodState pod, String probe, LogLoading loading) {
+    Problem problem = probe.equals("liveness") && context.committed().isGenerated()
+        ? ProcessMessages.loadingStalled(pod.name(), pod.nodeName()).withSeverity(Severity.ERROR)
+        : ProcessMessages.killedWhileLoading(context, probe);
+    return problem.withEvidence("the killed container had " + ProgressProblems.describe(loading));
+  }
+
+  /** Returns whether Kafka is recovering from a kill, and no probe is likely to kill it again. */
+  boolean isRecoveringFromKill(PodState pod, ContainerState container) {
+    return !container.isFailing()
+        && findKillingProbe(pod, container).filter("startup"::equals).isEmpty()
+        && LogLoading.of(context, pod).filter(loading -> !loading.isStalled()).isPresent();
   }
 
   /** Returns why a running container is not ready. */
@@ -174,7 +199,12 @@ public record ProcessProblems(StatusContext context) {
     if (!repairs.isEmpty() && container.hasStarted()) {
       return DamageMessages.underRepair(context, pod.name(), NameLists.joinNames(repairs));
     }
-    Optional<String> warning = context.relevantWarnings(log).stream()
+    // Kafka loads its partitions only once it has joined the cluster, so no warning holds it up.
+    Optional<LogLoading> loading = LogLoading.of(context, pod);
+    if (loading.isPresent()) {
+      return new ProgressProblems(context).diagnoseLoading(pod, loading.get());
+    }
+    Optional<String> warning = context.relevantWarnings(log, context.clockOf(pod)).stream()
         .filter(each -> !KafkaErrors.mayBeTransient(each) || areNodeAndPeersPastStartup(pod, each))
         .findFirst();
     if (warning.isPresent()) {
@@ -185,11 +215,10 @@ public record ProcessProblems(StatusContext context) {
     boolean wasReady =
         pod.lastTransitionTime("Ready").filter(start.plusSeconds(30)::isBefore).isPresent();
     if (!log.hasStarted() && !(wasReady && container.hasStarted())) {
-      Problem problem = log.isRecovering()
-          ? ProcessMessages.kafkaRecovers(context, pod.name())
-          : ProcessMessages.kafkaStarts(context, pod.name());
-      return problem.withSeverity(
-          context.isOlderThan(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
+      // A long recovery does not count towards the time that the rest of the start may take.
+      Optional<Instant> since = LogLoading.endTime(log).or(container::runningSince);
+      return ProcessMessages.kafkaStarts(context, pod.name())
+          .withSeverity(context.isOlderThan(since, 15) ? Severity.WARNING : Severity.INFO);
     }
     // Ignore probe failures from before Kafka started.
     Instant started = log.startTime().filter(start::isBefore).orElse(start);
@@ -227,9 +256,7 @@ public record ProcessProblems(StatusContext context) {
   private Problem diagnoseFailingProbe(PodState pod, ContainerState container, Event probe) {
     Optional<String> copying = ReleasedMessage.CATCHING_UP.valueIn(probe.message());
     if (copying.isPresent()) {
-      return ProcessMessages.outOfSync(context, pod.name(), copying.get())
-          .withSeverity(
-              context.isOlderThan(container.runningSince(), 60) ? Severity.WARNING : Severity.INFO);
+      return new ProgressProblems(context).diagnoseCatchUp(pod.name(), copying.get());
     }
     // The probe can be ahead of the agent's report, or behind it.
     Optional<String> repairing = ReleasedMessage.REPAIRING.valueIn(probe.message());
@@ -263,21 +290,20 @@ public record ProcessProblems(StatusContext context) {
 
   /**
    * Returns the log of the failed process: the previous log if the container has restarted, and
-   * otherwise the current log. Falls back to the other log, because the kubelet may have deleted
-   * either.
+   * otherwise the current log. Falls back to the other log only if the kubelet has deleted that
+   * log.
    */
   private FailureLog failureLog(PodState pod, ContainerState container) {
     FailureLog current = context.log(pod, container, false);
     FailureLog previous = container.lastTermination().isPresent()
         ? context.log(pod, container, true)
         : new FailureLog("");
-    List<FailureLog> logs = container.runningSince().isPresent()
-        ? List.of(previous, current)
-        : List.of(current, previous);
-    return logs.stream()
-        .filter(each -> each.findFailureReason().isPresent())
-        .findFirst()
-        .or(() -> logs.stream().filter(each -> each.lastLine().isPresent()).findFirst())
-        .orElse(current);
+    if (container.runningSince().isEmpty()) {
+      return current.lastLine().isPresent() ? current : previous;
+    }
+    // The log of the running process counts only if that process is about to fail as well.
+    return previous.lastLine().isEmpty() && current.findFatalError().isPresent()
+        ? current
+        : previous;
   }
 }
