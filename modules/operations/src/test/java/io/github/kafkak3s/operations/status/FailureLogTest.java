@@ -3,6 +3,8 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.operations.status.problem.Problem;
+import org.junit.jupiter.params.provider.CsvSource;
 import io.github.kafkak3s.operations.status.model.FailureLog;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests finding the cause of a failure in shortened Kafka 4.3.1 logs. */
 class FailureLogTest {
+  private static final String REJECTED_WRITE = """
+      [2026-12-20 18:44:50,000] ERROR [KafkaApi-1] Unexpected error handling request RequestHeader(apiKey=PRODUCE, apiVersion=12)
+      org.apache.kafka.common.errors.KafkaStorageException: Writes are rejected, because disks are almost full
+      """;
+
   private static void assertReason(String reason, String log) {
     assertEquals(Optional.of(reason), new FailureLog(log).findFailureReason());
   }
@@ -132,6 +139,84 @@ class FailureLogTest {
     assertTrue(reason.contains(name), log + reason);
     String help = LoggedErrors.explainKafkaError(reason).help();
     assertTrue(help.contains("jvmOptions") || help.contains("heap"), reason + help);
+  }
+
+  /** Each of these entries precedes the failure of the log directory by a second. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[ReplicaManager broker=0] Error processing append operation on partition t-0\norg.apache.kafka.common.errors.InvalidTimestampException: rejected",
+        "[ControllerApis nodeId=0] Error sending a response\norg.apache.kafka.common.errors.NotControllerException: No controller appears to be active.",
+        "Error getting JMX attribute 'Value'\njava.lang.NullPointerException"
+      })
+  void findsExceptionThatFailedTheLogDirectory(String unrelated) {
+    assertReason("No space left on device", "[2026-12-20 17:03:33,000] ERROR " + unrelated + """
+
+        [2026-12-20 17:03:34,498] ERROR Error while appending records to t-0 in dir /data (org.apache.kafka.storage.internals.log.LogDirFailureChannel)
+        java.io.IOException: No space left on device
+        [2026-12-20 17:03:34,550] ERROR Encountered fatal fault: exception while renouncing leadership
+        org.apache.kafka.common.errors.NotControllerException: No controller appears to be active.
+        [2026-12-20 17:03:34,596] ERROR Shutdown broker because all log dirs in /data have failed (kafka.log.LogManager)
+        """);
+  }
+
+  @Test
+  void prefersIoErrorToTheFileThatSeemsMissing() {
+    assertReason("FileSystemException: /data/meta.properties: Input/output error", """
+        [2026-12-20 18:44:05,400] ERROR Error while reading meta.properties file /data/meta.properties
+        java.nio.file.FileSystemException: /data/meta.properties: Input/output error
+        [2026-12-20 18:44:05,456] ERROR Exiting Kafka due to fatal exception (kafka.Kafka$)
+        java.lang.RuntimeException: No readable meta.properties files found.
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        """
+        [2026-12-20 11:00:00,000] ERROR Error while accepting connection
+        java.io.IOException: Too many open files
+        [2026-12-20 17:00:00,000] INFO Rolled new log segment at offset 139 in 2 ms.
+        """,
+        """
+        [2026-12-20 17:00:00,000] ERROR Error getting JMX attribute 'Value'
+        java.lang.NullPointerException
+        [2026-12-20 17:00:05,000] INFO [KafkaRaftServer nodeId=0] Kafka Server started
+        """,
+        """
+        [2026-12-20 17:00:00,000] INFO Terminating process due to signal SIGTERM
+        [2026-12-20 17:00:01,000] ERROR [BrokerServer id=1] Fatal error during broker startup.
+        java.lang.NullPointerException
+        """,
+        REJECTED_WRITE
+      })
+  void findsNoReasonInErrorsThatDidNotEndTheProcess(String log) {
+    assertEquals(Optional.empty(), new FailureLog(log).findFailureReason());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      (mmap) failed to map 65536 bytes. Error detail: committing reserved memory. | vm.max_map_count
+      (mmap) failed to map 12288 bytes for committing reserved memory.            | vm.max_map_count
+      (malloc) failed to allocate 32744 bytes for ChunkPool::allocate             | vm.max_map_count
+      (mmap) failed to map 4294967296 bytes for G1 virtual space                  | its heap
+      """)
+  void distinguishesLackOfMappingsFromLackOfMemory(String failure, String cause) throws Exception {
+    String reason = new FailureLog("""
+        # There is insufficient memory for the Java Runtime Environment to continue.
+        # Native memory allocation %s
+        """.formatted(failure)).findFailureReason().orElseThrow();
+    assertTrue(LoggedErrors.explainKafkaError(reason).cause().contains(cause), reason);
+  }
+
+  @Test
+  void rejectedWritesAreNotARepeatedWarning() throws Exception {
+    String state = """
+        at: [kafka-1]
+        partitions: "Topic: t Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,2"
+        log: |
+        """ + REJECTED_WRITE.repeat(5).indent(2);
+    assertTrue(SimulatedStates.problemsOf("smallest", state).stream().allMatch(Problem::isInfo));
   }
 
   @Test

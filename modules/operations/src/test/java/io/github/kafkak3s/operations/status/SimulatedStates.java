@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status;
 
+import io.github.kafkak3s.operations.status.problem.Problem;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
@@ -28,6 +29,11 @@ final class SimulatedStates {
   static List<YamlNode> loadStates() throws Exception {
     return YamlNodes.parseAll(
         Files.readString(CaseFiles.groupDirectory("status").resolve("states.yaml")));
+  }
+
+  /** Returns the problems of a bundle in a state, which has the format of {@code states.yaml}. */
+  static List<Problem> problemsOf(String bundle, String state) throws Exception {
+    return new SimulatedKubernetes(loadCommittedManifests(bundle), YamlNodes.parse(state)).problems();
   }
 
   /** Loads the manifests from a directory next to {@code states.yaml}, or from a golden bundle. */

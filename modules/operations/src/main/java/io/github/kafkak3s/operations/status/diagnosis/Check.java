@@ -29,6 +29,8 @@ enum Check {
   LOST_DISKS(ExplainedBy.NOTHING),
   HELD_BROKERS(ExplainedBy.NOTHING),
   HUNG_DISKS(ExplainedBy.NOTHING),
+  /** Skips the pods that have an earlier error, such as a failing disk. */
+  FAILED_FETCHERS(ExplainedBy.NOTHING),
   MISSING_PODS(ExplainedBy.NOTHING),
   /** Skips the pods for which an earlier check has found a problem that is as severe. */
   KAFKA_PODS(ExplainedBy.NOTHING),
@@ -67,17 +69,21 @@ enum Check {
   /** Comes late, so that a lasting warning about a disk hides no other problem. */
   CAPACITY(ExplainedBy.NOTHING),
   SLOW_DISKS(ExplainedBy.NOTHING),
+  FAILED_CLEANERS(ExplainedBy.NOTHING),
+  FUTURE_TIMESTAMPS(ExplainedBy.NOTHING),
   DECLARED_VOLUMES(ExplainedBy.NOTHING),
   WAITING_UPDATE(ExplainedBy.NOTHING),
   UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
   EXCESS_ACCESS(ExplainedBy.NOTHING),
   CERTIFICATE_WARNINGS(ExplainedBy.SAME_RULE),
+  FRAGILE_TOPICS(ExplainedBy.NOTHING),
   MISSED_HOOKS(ExplainedBy.NOTHING),
   /** Comes after every possible cause, and so hides none. */
   FAILING_TASKS(ExplainedBy.NOTHING),
   FEATURES(ExplainedBy.NOTHING),
   SURVIVING_DISKS(ExplainedBy.NOTHING),
   CORRECTIONS(ExplainedBy.NOTHING),
+  SEGMENT_SIZES(ExplainedBy.NOTHING),
   UNDECLARED_TOPICS(ExplainedBy.NOTHING),
   UNDECLARED_USERS(ExplainedBy.NOTHING);
 

@@ -1,5 +1,8 @@
 package io.github.kafkak3s.operations.status.diagnosis;
 
+import io.github.kafkak3s.operations.status.diagnosis.kafka.AbandonedPartitions;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.FutureTimestamps;
+import io.github.kafkak3s.operations.status.diagnosis.topics.SegmentSizes;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -195,6 +198,12 @@ public final class Diagnosis {
       results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
     }
     results.put(Check.REJECTED_TIMESTAMPS, new RejectedTimestamps(context).diagnose());
+    results.put(Check.FUTURE_TIMESTAMPS, new FutureTimestamps(context).diagnose());
+    AbandonedPartitions abandoned = new AbandonedPartitions(context);
+    results.put(Check.FAILED_CLEANERS, abandoned.diagnoseCleaners());
+    results.put(
+        Check.FAILED_FETCHERS,
+        earlier -> abandoned.diagnoseFetchers(affectedPods(earlier, Problem::isError)));
     results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
   }
 
@@ -219,6 +228,8 @@ public final class Diagnosis {
     UserProblems users = new UserProblems(provisioning);
     results.put(Check.LOST_RECORDS, topics.diagnoseLostRecords());
     results.put(Check.EXCESS_ACCESS, users.diagnoseExcessAccess());
+    results.put(Check.FRAGILE_TOPICS, topics.diagnoseFragileTopics());
+    results.put(Check.SEGMENT_SIZES, new SegmentSizes(context, provisioning.declared()).diagnose());
     results.put(Check.UNDECLARED_TOPICS, topics.diagnoseUndeclaredTopics());
     results.put(Check.UNDECLARED_USERS, users.diagnoseUndeclaredUsers());
     List<Problem> problems = new ArrayList<>(moveProblems.findBlockingProblems());

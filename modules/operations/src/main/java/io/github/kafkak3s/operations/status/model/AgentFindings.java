@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import java.util.OptionalLong;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,6 +145,20 @@ public record AgentFindings(Map<String, Long> values) {
   /** Returns the rate at which the broker receives records from leaders; 0 if unknown. */
   public long replicationBytesPerSecond() {
     return values.getOrDefault("traffic.replicationBytesIn", 0L);
+  }
+
+  /** Returns the uncleanable partitions plus the dead cleaner threads; empty if not measured. */
+  public OptionalLong cleanerFailures() {
+    return sumOf("cleaner.uncleanablePartitions", "cleaner.deadThreads");
+  }
+
+  /** Returns the failed partitions plus the dead fetcher threads; empty if not measured. */
+  public OptionalLong fetcherFailures() {
+    return sumOf("fetcher.failedPartitions", "fetcher.deadThreads");
+  }
+
+  private OptionalLong sumOf(String... keys) {
+    return Stream.of(keys).filter(values::containsKey).mapToLong(values::get).reduce(Long::sum);
   }
 
   /** Returns whether the agent may elect leaders and restart Kafka without a request. */

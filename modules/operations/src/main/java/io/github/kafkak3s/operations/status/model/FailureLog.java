@@ -473,7 +473,7 @@ public final class FailureLog {
   /**
    * Returns the message of an exception, prefixed with its class name unless the class is generic.
    */
-  private static String parseExceptionMessage(String line) {
+  public static String parseExceptionMessage(String line) {
     Matcher thrown = EXCEPTION_LINE.matcher(line);
     if (!thrown.matches()) {
       return line.strip();

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import java.util.ArrayList;
 import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Comparator;
 import java.util.List;
@@ -76,10 +77,19 @@ public record LogDirs(Map<Integer, List<Disk>> disks) {
   /** Returns the size of each topic's replicas on a broker. */
   public Map<String, Long> bytesByTopic(int broker) {
     Map<String, Long> sizes = new TreeMap<>();
+    replicaSizesByTopic(broker)
+        .forEach((topic, replicas) -> sizes.put(topic, replicas.stream().reduce(0L, Long::sum)));
+    return sizes;
+  }
+
+  /** Returns the size of each replica on a broker. */
+  public Map<String, List<Long>> replicaSizesByTopic(int broker) {
+    Map<String, List<Long>> sizes = new TreeMap<>();
     disksOf(broker)
         .forEach(disk -> disk.replicas()
-            .forEach((partition, bytes) ->
-                sizes.merge(partition.replaceFirst("-[0-9]+$", ""), bytes, Long::sum)));
+            .forEach((partition, bytes) -> sizes
+                .computeIfAbsent(partition.replaceFirst("-[0-9]+$", ""), topic -> new ArrayList<>())
+                .add(bytes)));
     return sizes;
   }
 

@@ -33,6 +33,6 @@ public record RejectedTimestamps(StatusContext context) {
                     + " and on the producer's machine",
                 "enable time synchronization on the machine that is wrong. Without a clock battery, a machine is behind after a power cut",
                 Advice.STEP_CHRONY,
-                "if the timestamps are intended, raise the topic's message.timestamp.after.max.ms or message.timestamp.before.max.ms"));
+                "if the timestamps are intended, raise the topic's message.timestamp.after.max.ms or message.timestamp.before.max.ms. A record from the future then stops the retention by time of its partition until that date"));
   }
 }

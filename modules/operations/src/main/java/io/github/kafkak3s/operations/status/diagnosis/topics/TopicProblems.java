@@ -1,5 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
+import java.util.TreeMap;
+import java.util.Comparator;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
@@ -163,6 +165,25 @@ public record TopicProblems(
     return "run "
         + new PodCommands(provisioning.context())
             .tool("kafka-topics", "", "--delete --topic " + pattern);
+  }
+
+  /**
+   * Reports the undeclared topics that a broker's restart makes unwritable, if the cluster has enough
+   * brokers to avoid that. For declared topics, the build reports it.
+   */
+  public List<Problem> diagnoseFragileTopics() {
+    int brokers = context.committed().brokers().size();
+    Set<String> undeclared = Set.copyOf(provisioning.undeclaredTopics());
+    Map<Boolean, Set<String>> byHasOneReplica = new TreeMap<>(Comparator.reverseOrder());
+    for (Partition each : context.kafka().partitions(one -> undeclared.contains(one.topic()))) {
+      int factor = provisioning.declared().replicationFactor(each);
+      if (factor <= each.minIsr() && brokers > Math.min(each.minIsr(), 2)) {
+        byHasOneReplica.computeIfAbsent(factor == 1, key -> new TreeSet<>()).add(each.topic());
+      }
+    }
+    return byHasOneReplica.entrySet().stream()
+        .map(each -> TopicMessages.fragileTopics(context, List.copyOf(each.getValue()), each.getKey()))
+        .toList();
   }
 
   public Optional<Problem> diagnoseUndeclaredTopics() {
