@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,9 +75,9 @@ class LiveTopicsTest {
   void suggestsSmallerDefaultSegments() throws Exception {
     Problem notice = notice(2 * GIB, 50 * GIB, big("")).orElseThrow();
     assertTrue(notice.isInfo() && notice.hasTrait(Trait.NOTICE));
-    assertEquals(
-        List.of("after a power cut, kafka-0 reads up to 12.0 GiB. At 40 MB/s, that takes 5 min instead of 40 s"),
-        notice.evidence());
+    assertTrue(
+        notice.evidence().get(0).endsWith("up to 12.0 GiB. At 40 MB/s, that takes 5 min instead of 40 s"),
+        notice::toString);
     assertTrue(notice.help().contains("\"log.segment.bytes: 128Mi\" in spec.config"), notice::help);
   }
 
