@@ -69,7 +69,7 @@ final class KafkaYamlReferencePage {
       KK6002 then warns that the topic may fill the disk.
 
       Kafka deletes only whole segments, so a record can outlive `retention.ms` by up to `segment.ms`, 7 days by default. To delete
-      sooner, also lower the topic's `segment.ms`.
+      sooner, also lower the topic's `segment.ms`. Each segment needs a memory mapping, and a broker crashes at `vm.max_map_count`, often 65,530.
       """;
 
   private KafkaYamlReferencePage() {}
