@@ -3,9 +3,8 @@ package io.github.kafkak3s.operations.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.operations.status.problem.Problem;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.github.kafkak3s.operations.status.model.FailureLog;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests finding the cause of a failure in shortened Kafka 4.3.1 logs. */
@@ -171,25 +171,19 @@ class FailureLogTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        """
+  @ValueSource(strings = {"""
         [2026-12-20 11:00:00,000] ERROR Error while accepting connection
         java.io.IOException: Too many open files
         [2026-12-20 17:00:00,000] INFO Rolled new log segment at offset 139 in 2 ms.
-        """,
-        """
+        """, """
         [2026-12-20 17:00:00,000] ERROR Error getting JMX attribute 'Value'
         java.lang.NullPointerException
         [2026-12-20 17:00:05,000] INFO [KafkaRaftServer nodeId=0] Kafka Server started
-        """,
-        """
+        """, """
         [2026-12-20 17:00:00,000] INFO Terminating process due to signal SIGTERM
         [2026-12-20 17:00:01,000] ERROR [BrokerServer id=1] Fatal error during broker startup.
         java.lang.NullPointerException
-        """,
-        REJECTED_WRITE
-      })
+        """, REJECTED_WRITE})
   void findsNoReasonInErrorsThatDidNotEndTheProcess(String log) {
     assertEquals(Optional.empty(), new FailureLog(log).findFailureReason());
   }

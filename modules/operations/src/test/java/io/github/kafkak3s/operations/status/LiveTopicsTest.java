@@ -76,7 +76,10 @@ class LiveTopicsTest {
     Problem notice = notice(2 * GIB, 50 * GIB, big("")).orElseThrow();
     assertTrue(notice.isInfo() && notice.hasTrait(Trait.NOTICE));
     assertTrue(
-        notice.evidence().get(0).endsWith("up to 12.0 GiB. At 40 MB/s, that takes 5 min instead of 40 s"),
+        notice
+            .evidence()
+            .get(0)
+            .endsWith("up to 12.0 GiB. At 40 MB/s, that takes 5 min instead of 40 s"),
         notice::toString);
     assertTrue(notice.help().contains("\"log.segment.bytes: 128Mi\" in spec.config"), notice::help);
   }
@@ -101,7 +104,8 @@ class LiveTopicsTest {
   }
 
   private static void assertEditsOnlyTopic(Problem notice) {
-    assertTrue(notice.help().contains("--topic big --add-config segment.bytes=134217728"), notice::help);
+    assertTrue(
+        notice.help().contains("--topic big --add-config segment.bytes=134217728"), notice::help);
     assertFalse(notice.help().contains("log.segment.bytes"), notice::help);
   }
 

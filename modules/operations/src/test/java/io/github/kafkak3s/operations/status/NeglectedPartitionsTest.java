@@ -57,7 +57,8 @@ class NeglectedPartitionsTest {
 
   @Test
   void reportsDeadCleanerFromLogOrGauge() throws Exception {
-    assertOnly(warnings("""
+    assertOnly(
+        warnings("""
         [2026-12-20 18:36:57,245] ERROR [kafka-log-cleaner-thread-0]: Error due to (kafka.log.LogCleaner)
         java.lang.OutOfMemoryError: Direct buffer memory
         """, "", "0,1,2"), "stopped compacting some partitions", "Direct buffer memory");
@@ -88,12 +89,14 @@ class NeglectedPartitionsTest {
 
   @Test
   void namesLaggingPartitionsIfOnlyTheGaugeIsLeft() throws Exception {
-    assertOnly(warnings("", "fetcher.deadThreads=1", "0,2"), "stopped replicating", "out of sync: t-0");
+    assertOnly(
+        warnings("", "fetcher.deadThreads=1", "0,2"), "stopped replicating", "out of sync: t-0");
   }
 
   @Test
   void ignoresFailedFetchOfLeaderChange() throws Exception {
-    String fetchedAgain = "[2026-12-20 18:36:01,000] INFO [Broker id=1] Follower t-0 starts at leader epoch 4 from offset 5211\n";
+    String fetchedAgain =
+        "[2026-12-20 18:36:01,000] INFO [Broker id=1] Follower t-0 starts at leader epoch 4 from offset 5211\n";
     assertEquals(List.of(), warnings(FAILED_FETCH, "", "0,1,2"));
     assertEquals(List.of(), warnings(FAILED_FETCH + fetchedAgain, "", "0,2"));
     assertEquals(List.of(), warnings(FAILED_FETCH.replace("18:36:00", "18:44:50"), "", "0,2"));
@@ -123,7 +126,8 @@ class NeglectedPartitionsTest {
 
   @Test
   void reportsTimestampInMicroseconds() throws Exception {
-    assertOnly(warnings(futureSegment("18:41:00", 1797792000000000L), "", "0,1,2"), "in the future");
+    assertOnly(
+        warnings(futureSegment("18:41:00", 1797792000000000L), "", "0,1,2"), "in the future");
   }
 
   /** The first timestamp is 15 minutes ahead, and the second segment is no longer logged. */

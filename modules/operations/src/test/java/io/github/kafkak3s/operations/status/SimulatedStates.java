@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.status;
 
-import io.github.kafkak3s.operations.status.problem.Problem;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
@@ -8,6 +7,7 @@ import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import io.github.kafkak3s.operations.status.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,8 @@ final class SimulatedStates {
 
   /** Returns the problems of a bundle in a state, which has the format of {@code states.yaml}. */
   static List<Problem> problemsOf(String bundle, String state) throws Exception {
-    return new SimulatedKubernetes(loadCommittedManifests(bundle), YamlNodes.parse(state)).problems();
+    return new SimulatedKubernetes(loadCommittedManifests(bundle), YamlNodes.parse(state))
+        .problems();
   }
 
   /** Loads the manifests from a directory next to {@code states.yaml}, or from a golden bundle. */

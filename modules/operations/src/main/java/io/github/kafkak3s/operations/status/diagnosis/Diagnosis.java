@@ -1,8 +1,5 @@
 package io.github.kafkak3s.operations.status.diagnosis;
 
-import io.github.kafkak3s.operations.status.diagnosis.kafka.AbandonedPartitions;
-import io.github.kafkak3s.operations.status.diagnosis.kafka.FutureTimestamps;
-import io.github.kafkak3s.operations.status.diagnosis.topics.SegmentSizes;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -17,7 +14,9 @@ import io.github.kafkak3s.operations.status.diagnosis.certificates.CertificatePr
 import io.github.kafkak3s.operations.status.diagnosis.damage.FailingDisks;
 import io.github.kafkak3s.operations.status.diagnosis.damage.LoggedDamage;
 import io.github.kafkak3s.operations.status.diagnosis.damage.ReportedDamage;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.AbandonedPartitions;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.FeatureProblems;
+import io.github.kafkak3s.operations.status.diagnosis.kafka.FutureTimestamps;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.HeldBrokers;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.KafkaProblems;
 import io.github.kafkak3s.operations.status.diagnosis.kafka.RejectedTimestamps;
@@ -38,6 +37,7 @@ import io.github.kafkak3s.operations.status.diagnosis.topics.ClientProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.MoveProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionMessages;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionProblems;
+import io.github.kafkak3s.operations.status.diagnosis.topics.SegmentSizes;
 import io.github.kafkak3s.operations.status.diagnosis.topics.TopicProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.UnappliedChanges;
 import io.github.kafkak3s.operations.status.diagnosis.topics.UserProblems;

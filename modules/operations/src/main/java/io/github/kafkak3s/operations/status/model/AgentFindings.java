@@ -1,6 +1,5 @@
 package io.github.kafkak3s.operations.status.model;
 
-import java.util.OptionalLong;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.operations.status.model;
 
-import java.util.ArrayList;
 import io.github.kafkak3s.core.diagnostics.Digits;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reports the partitions that a broker's log cleaner or replica fetcher has given up until the next
- * restart. Kafka's gauges decide if the agent reports them. The log names the partitions, and is the
- * only source for older bundles.
+ * restart. Kafka's gauges decide if the agent reports them. The log names the partitions, and is
+ * the only source for older bundles.
  */
 public record AbandonedPartitions(StatusContext context) {
   private static final Pattern UNCLEANABLE =
@@ -78,8 +78,8 @@ public record AbandonedPartitions(StatusContext context) {
 
   private Optional<Problem> diagnoseFetcher(PodState pod) {
     FailureLog log = context.log(pod);
-    List<String> lagging =
-        partitionsOf(pod, (each, id) -> each.hasLeader() && each.outOfSyncReplicas().contains(id));
+    List<String> lagging = partitionsOf(
+        pod, (each, id) -> each.hasLeader() && each.outOfSyncReplicas().contains(id));
     List<String> failed = findFailedFetches(pod);
     List<String> named = failed.stream().filter(lagging::contains).toList();
     boolean isLogged =
@@ -94,7 +94,9 @@ public record AbandonedPartitions(StatusContext context) {
     return Optional.of(problem
         .withEvidence(lastException(log, FETCHER_EXCEPTION))
         .withEvidence(
-            named.isEmpty() && !lagging.isEmpty() ? "out of sync: " + NameLists.joinNames(lagging) : ""));
+            named.isEmpty() && !lagging.isEmpty()
+                ? "out of sync: " + NameLists.joinNames(lagging)
+                : ""));
   }
 
   private List<String> findFailedFetches(PodState pod) {

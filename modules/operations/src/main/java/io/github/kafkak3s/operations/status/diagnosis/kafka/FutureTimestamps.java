@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  */
 public record FutureTimestamps(StatusContext context) {
   /** The groups are the partition, its log directory, the base offset and the timestamp. */
-  private static final Pattern FUTURE_SEGMENT = Pattern.compile(
-      "partition=([\\w.-]+), dir=([\\w./-]+)].*baseOffset=([0-9]{1,18}),.*"
+  private static final Pattern FUTURE_SEGMENT =
+      Pattern.compile("partition=([\\w.-]+), dir=([\\w./-]+)].*baseOffset=([0-9]{1,18}),.*"
           + "largestRecordTimestamp=\\D*([0-9]{1,18}).* contains future timestamp");
 
   /** Covers two of Kafka's retention checks, each of which repeats the message. */

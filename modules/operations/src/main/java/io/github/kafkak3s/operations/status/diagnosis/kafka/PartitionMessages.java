@@ -35,7 +35,7 @@ final class PartitionMessages {
         .withHelp(
             "correct the clock or the timestamps of the producer",
             Advice.STEP_CHRONY,
-            "retention.bytes still applies. To restart retention by time, you must give up that segment and all older records")
+            "the limit in retention.bytes still applies. To restart retention by time, you must give up that segment and all older records")
         .withSteps(
             "find the next segment, whose file name is its first offset: " + listCommand,
             "delete the records before that offset with kafka-delete-records (docs/empty-a-topic.md, step 2). If there is no next segment yet, use the end offset");

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.model.DeclaredState;
@@ -10,7 +11,6 @@ import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.Sizes;
 import io.github.kafkak3s.operations.status.text.Timestamps;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +73,8 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
   private long suggestedBytes() {
     long capacity = LongStream.concat(
             context.kafka().logDirs().disks().values().stream()
-                .mapToLong(disks -> disks.stream().mapToLong(LogDirs.Disk::total).sum()),
+                .mapToLong(
+                    disks -> disks.stream().mapToLong(LogDirs.Disk::total).sum()),
             context.committed().brokers().stream().mapToLong(SegmentSizes::declaredBytes))
         .max()
         .orElse(0);
@@ -98,8 +99,11 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
         context.kafka().logDirs().replicaSizesByTopic(broker).entrySet()) {
       String topic = replicas.getKey();
       long segment = number(topic, SETTING);
-      long now = replicas.getValue().stream().mapToLong(each -> Math.min(each, segment)).sum();
-      long then = replicas.getValue().stream().mapToLong(each -> Math.min(each, size)).sum();
+      long now = replicas.getValue().stream()
+          .mapToLong(each -> Math.min(each, segment))
+          .sum();
+      long then =
+          replicas.getValue().stream().mapToLong(each -> Math.min(each, size)).sum();
       bytes += now;
       if (then < now && !topic.startsWith("__") && allows(topic, size)) {
         savings.put(topic, now - then);
@@ -123,7 +127,8 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
         topics.stream().filter(topic -> !changesDefault || !inherits(topic)).toList();
     return Help.lines(
         changesDefault ? defaultEdit(size) : "",
-        Help.lines(own.stream().limit(MAX_EDITS).map(topic -> topicEdit(topic, size)).toList()),
+        Help.lines(
+            own.stream().limit(MAX_EDITS).map(topic -> topicEdit(topic, size)).toList()),
         own.size() > MAX_EDITS ? "do the same for the other large topics" : "");
   }
 
@@ -154,7 +159,10 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
     }
     return "for topic " + topic + ", run "
         + new PodCommands(context)
-            .tool("kafka-configs", "", "--alter --topic " + topic + " --add-config " + SETTING + "=" + size);
+            .tool(
+                "kafka-configs",
+                "",
+                "--alter --topic " + topic + " --add-config " + SETTING + "=" + size);
   }
 
   /** Returns the value that applies to a topic; 0 if it is unknown. */

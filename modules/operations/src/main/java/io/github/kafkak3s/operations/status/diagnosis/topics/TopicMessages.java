@@ -119,7 +119,9 @@ final class TopicMessages {
         .withHelp(
             "make the application create its topics with one replica more than min.insync.replicas. In Kafka Streams, set replication.factor",
             repair,
-            hasOneReplica ? "" : "if every broker already has a replica, lower min.insync.replicas instead")
+            hasOneReplica
+                ? ""
+                : "if every broker already has a replica, lower min.insync.replicas instead")
         .withRule(hasOneReplica ? "KK3503" : "KK3501");
   }
 

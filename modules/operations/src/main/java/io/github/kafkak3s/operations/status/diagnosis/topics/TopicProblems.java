@@ -1,7 +1,5 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
-import java.util.TreeMap;
-import java.util.Comparator;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.diagnosis.backups.BackupStatus;
@@ -18,11 +16,13 @@ import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -168,8 +168,8 @@ public record TopicProblems(
   }
 
   /**
-   * Reports the undeclared topics that a broker's restart makes unwritable, if the cluster has enough
-   * brokers to avoid that. For declared topics, the build reports it.
+   * Reports the undeclared topics that a broker's restart makes unwritable, if the cluster has
+   * enough brokers to avoid that. For declared topics, the build reports it.
    */
   public List<Problem> diagnoseFragileTopics() {
     int brokers = context.committed().brokers().size();
@@ -182,7 +182,8 @@ public record TopicProblems(
       }
     }
     return byHasOneReplica.entrySet().stream()
-        .map(each -> TopicMessages.fragileTopics(context, List.copyOf(each.getValue()), each.getKey()))
+        .map(each ->
+            TopicMessages.fragileTopics(context, List.copyOf(each.getValue()), each.getKey()))
         .toList();
   }
 
