@@ -54,8 +54,8 @@ class FullDisksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "20, \"retention.ms\" to 1m",
-    "7300, \"retention.ms\" to 121m",
+    "20, \"retention.ms\" to 1min",
+    "7300, \"retention.ms\" to 121min",
     "-86400, \"retention.bytes\" to 0Mi"
   })
   void emptiesPartitionWithOneSegment(long idleSeconds, String edit) throws Exception {

@@ -105,7 +105,7 @@ record RetentionAdvice(StatusContext context) {
     settings.put(
         cut.limit().property(),
         cut.limit() == RetentionLimit.TIME
-            ? cut.amount() / 60_000 + "m"
+            ? cut.amount() / 60_000 + "min"
             : (cut.amount() >> 20) + "Mi");
     return settings.entrySet().stream()
         .map(setting -> "set topics.%s.config.\"%s\" to %s in kafka.yaml"
