@@ -98,3 +98,35 @@ tests:
         eval_time: 30m
         exp_samples:
           - {labels: '{pod="kafka-0", part="scrubber", severity="warning"}', value: 1}
+  - name: rejected writes fire at once, and stay firing through a short pause
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_writes_rejected{kafka_cluster="kafka/kafka", pod="kafka-0"}', values: 0x4 1 0 0 1 0x20}
+      - {series: 'kafka_node_writes_rejected{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0x4 1 0 0 1 0x20}
+      - {series: 'kafka_node_writes_rejected{kafka_cluster="other/kafka", pod="kafka-0"}', values: 1x30}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertstate="firing", alertname="KafkaWritesRejected"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (severity) (ALERTS{alertstate="firing", alertname="KafkaWritesRejected"})
+        eval_time: 5m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+      - expr: count by (severity) (ALERTS{alertstate="firing", alertname="KafkaWritesRejected"})
+        eval_time: 7m
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+      - expr: count by (severity) (ALERTS{alertstate="firing", alertname="KafkaWritesRejected"})
+        eval_time: 15m
+        exp_samples: []
+  - name: partitions that stay given up fire, and a brief failure does not
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_uncleanable_partitions{kafka_cluster="kafka/kafka", pod="kafka-0"}', values: 2x20}
+      - {series: 'kafka_node_uncleanable_partitions{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0x20}
+      - {series: 'kafka_node_failed_fetch_partitions{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 1x20}
+      - {series: 'kafka_node_failed_fetch_partitions{kafka_cluster="kafka/kafka", pod="kafka-2"}', values: 0x8 1x4 0x8}
+    promql_expr_test:
+      - expr: count by (pod) (ALERTS{alertstate="firing", alertname="KafkaPartitionsGivenUp"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{pod="kafka-0"}', value: 1}
+          - {labels: '{pod="kafka-1"}', value: 1}

@@ -45,14 +45,22 @@ public final class MonitoringRenderer {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
         readTemplate("alerts.yaml")
             + readTemplate("certificate-alert.yaml")
-            + (UsagePort.isScraped(cluster) ? readTemplate("usage-alerts.yaml") : "")
+            + (UsagePort.isScraped(cluster) ? usageAlerts(cluster) : "")
             + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
             + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
             + (cluster.has(Feature.AGENT_HEALTH) ? readTemplate("agent-alerts.yaml") : "")
+            + (cluster.has(Feature.TRAFFIC_METRICS) ? readTemplate("traffic-alerts.yaml") : "")
             + provisionerAlerts(cluster),
         cluster));
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
+  }
+
+  private static String usageAlerts(Cluster cluster) {
+    String effect = cluster.hasSpaceGuard()
+        ? "Kafka rejects writes shortly before no space is left."
+        : "Kafka stops when no space is left.";
+    return readTemplate("usage-alerts.yaml").replace("@fullDisk@", effect);
   }
 
   private static String provisionerAlerts(Cluster cluster) {
@@ -83,9 +91,23 @@ public final class MonitoringRenderer {
     ConfigMap map = ConfigMapRenderer.createConfigMap(
         cluster,
         dashboardName(cluster),
-        Map.of(file, fillPlaceholders(readTemplate("dashboard.json"), cluster)));
+        Map.of(file, fillPlaceholders(dashboardTemplate(cluster), cluster)));
     map.getMetadata().getLabels().put("grafana_dashboard", "1");
     return map;
+  }
+
+  /** Appends the panels for the agent's metrics, if a PodMonitor scrapes them. */
+  private static String dashboardTemplate(Cluster cluster) {
+    String dashboard = readTemplate("dashboard.json");
+    if (!cluster.has(Feature.TRAFFIC_METRICS) || !UsagePort.isScraped(cluster)) {
+      return dashboard;
+    }
+    // The list of panels is the last field of the dashboard.
+    String panels = readTemplate("traffic-panels.json");
+    return dashboard.substring(0, dashboard.lastIndexOf(']')).stripTrailing()
+        + ","
+        + panels.substring(1, panels.lastIndexOf(']'))
+        + "  ]\n}\n";
   }
 
   public static String dashboardName(Cluster cluster) {

@@ -14,7 +14,7 @@
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.pod }} of Kafka @cluster@ is {{ $value | humanizePercentage }} full"
-          description: Kafka stops when no space is left. mvn kafka-k3s:status names the largest topic and the remedy.
+          description: @fullDisk@ mvn kafka-k3s:status names the largest topic and the remedy.
       - alert: KafkaDiskFillingUp
         expr: >-
           max by (pod) (kafka_node_disk_used_bytes{kafka_cluster="@cluster@"} / kafka_node_disk_size_bytes{kafka_cluster="@cluster@"}) > 0.5
