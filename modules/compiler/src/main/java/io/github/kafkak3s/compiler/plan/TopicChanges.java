@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.plan;
 
+import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
@@ -79,7 +80,8 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
     return Detail.of(
         RETENTION,
         "deletes records if the live %s is above %s (up to %s)"
-            .formatted(loss.limit().label(), loss.describeAfter(), loss.describeBefore()));
+                .formatted(loss.limit().label(), loss.describeAfter(), loss.describeBefore())
+            + segmentNote(loss));
   }
 
   private static boolean waitsWhilePaused(TopicDifference topic) {
@@ -127,6 +129,14 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
       Detail setting = settings.remove(change.limit().property());
       String effect = describe(change);
       details.add(setting == null ? Detail.of(RETENTION, effect) : setting.describedAs(effect));
+    }
+    if (now.retention().isOnlyCompacted()) {
+      Stream.of(RetentionLimit.values())
+          .filter(RetentionLimit::needsDeletePolicy)
+          .forEach(limit -> settings.computeIfPresent(
+              limit.property(),
+              (name, setting) -> setting.describedAs(
+                  setting.description() + " (no effect, because the topic is only compacted)")));
     }
     details.addAll(settings.values());
     topic
@@ -176,6 +186,14 @@ record TopicChanges(IndexedBundle before, IndexedBundle after) {
   }
 
   private static String describe(TopicRetention.Change change) {
-    return change.limit().label() + " " + change.describeBefore() + " -> " + change.describeAfter();
+    return change.limit().label() + " " + change.describeBefore() + " -> " + change.describeAfter()
+        + segmentNote(change);
+  }
+
+  /** Qualifies a lower size limit, which may delete nothing although a partition exceeds it. */
+  private static String segmentNote(TopicRetention.Change change) {
+    return change.limit() == RetentionLimit.SIZE && change.keepsLess() && change.after() > 0
+        ? " (deletes only whole segments, never the newest)"
+        : "";
   }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Reports changes that make the brokers' retention defaults keep less, whether a default is
- * explicit or derived. Brokers delete the excess records soon after they restart.
+ * explicit or derived. They take effect as each broker restarts.
  */
 record RetentionChange(
     IndexedBundle before,
@@ -65,11 +65,13 @@ record RetentionChange(
     breaking.reportChange(
         implicit.isEmpty() ? RETENTION_LOWERED : RETENTION_SETTING_REMOVED,
         location,
-        "in the defaults of %s, %s. Once the brokers run with these defaults, they delete the excess records of every topic that inherits them%s"
+        "in the defaults of %s, %s. Once the brokers run with these defaults, that applies to every topic %s%s. %s"
             .formatted(
                 isClusterWide ? "the brokers" : pool,
                 RetentionTexts.describeLosses(was.lossesTo(now)),
-                listAffectedTopics(was, now)),
+                describeInheritingTopics(was.lossesTo(now)),
+                listAffectedTopics(was, now),
+                RetentionTexts.describeDeletions(was.lossesTo(now))),
         RetentionTexts.adviseKeeping(
                 was,
                 now,
@@ -111,6 +113,13 @@ record RetentionChange(
     Map<String, String> settings = toBrokerSettings(lowered, broker);
     settings.keySet().removeIf(property -> isSet(broker, property));
     return settings;
+  }
+
+  private static String describeInheritingTopics(List<TopicRetention.Change> losses) {
+    boolean needsDeletePolicy = losses.stream().allMatch(loss -> loss.limit().needsDeletePolicy());
+    return needsDeletePolicy
+        ? "that inherits them and is not only compacted"
+        : "that inherits them";
   }
 
   private String listAffectedTopics(TopicRetention was, TopicRetention now) {

@@ -39,6 +39,29 @@ final class RetentionTexts {
   }
 
   /**
+   * Returns one sentence for each loss, about the records that Kafka really deletes ({@code
+   * UnifiedLog.deleteOldSegments}).
+   */
+  static String describeDeletions(List<Change> losses) {
+    return String.join(
+        ". ", losses.stream().map(RetentionTexts::describeDeletion).distinct().toList());
+  }
+
+  private static String describeDeletion(Change loss) {
+    return switch (loss.limit()) {
+      case TIME ->
+        "Kafka deletes a segment within minutes once its newest record is older than the retention time";
+      case SIZE ->
+        loss.after() == 0
+            ? "Kafka deletes all records within minutes"
+            : "Kafka deletes a partition's oldest segments within minutes, as long as the rest still fills the size limit. That limit never deletes the newest segment, even if it is the only one";
+      case VERSIONS, TOMBSTONES ->
+        "Compaction removes these records when it next runs, except in a partition's newest segment";
+      case REMOTE -> "Kafka can delete the uploaded segments";
+    };
+  }
+
+  /**
    * Returns advice that avoids the losses of a change. The build does not know the live topic, so
    * it promises to keep the records only with settings that keep as much as both versions.
    *

@@ -104,7 +104,8 @@ final class TopicRetentionTransitions {
         new Problem(
             RETENTION_LOWERED,
             describeLosses(topic.requestedLosses())
-                + " if the live topic has the higher value. Kafka then deletes the excess records",
+                + " if the live topic has the higher value. "
+ + RetentionTexts.describeDeletions(topic.requestedLosses()),
             "if you did not intend this, restore the deployed manifests from Git and commit them. Then run the generate goal again, and review its plan"));
   }
 
@@ -175,7 +176,7 @@ final class TopicRetentionTransitions {
       return "If the old config is deployed, the provisioner will hold this change, because no commit requests it";
     }
     if (topic.heldLosses().isEmpty()) {
-      return "Kafka deletes the excess records within minutes of the deployment";
+      return RetentionTexts.describeDeletions(topic.losses());
     }
     return "The provisioner will keep only the current %s, so Kafka still deletes records"
         .formatted(Texts.joinWithAnd(

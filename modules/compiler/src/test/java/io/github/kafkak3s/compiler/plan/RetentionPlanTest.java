@@ -23,7 +23,7 @@ class RetentionPlanTest {
   @ParameterizedTest
   @CsvSource({
     "retention.ms: 365d, retention.ms: 7d, 365 days -> 7 days",
-    "retention.bytes: 2GiB, retention.bytes: 1GiB, 2 GiB -> 1 GiB",
+    "retention.bytes: 2GiB, retention.bytes: 1GiB, '2 GiB -> 1 GiB (deletes only whole segments, never the newest)'",
     "cleanup.policy: compact, cleanup.policy: delete, unlimited -> 7 days"
   })
   void listsReductionOfNewlyDeclaredTopic(String higher, String lower, String loss) {

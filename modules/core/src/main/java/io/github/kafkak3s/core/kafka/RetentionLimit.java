@@ -57,6 +57,11 @@ public enum RetentionLimit {
     return this == REMOTE ? List.of(property) : List.of(property, TopicRetention.CLEANUP_POLICY);
   }
 
+  /** Returns whether the limit has no effect on a topic that is only compacted. */
+  public boolean needsDeletePolicy() {
+    return this == TIME || this == SIZE;
+  }
+
   /** Returns the limit's name in messages. */
   public String label() {
     return label;

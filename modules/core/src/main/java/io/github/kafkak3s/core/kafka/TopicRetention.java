@@ -142,6 +142,10 @@ public record TopicRetention(Map<String, String> values) {
     return hasPolicy("compact");
   }
 
+  public boolean isOnlyCompacted() {
+    return isCompacted() && !hasPolicy("delete");
+  }
+
   /**
    * Returns the changed limits. Turning compaction on or off is one change, of {@code VERSIONS}.
    */
