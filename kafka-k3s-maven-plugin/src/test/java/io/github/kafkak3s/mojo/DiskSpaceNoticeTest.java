@@ -7,11 +7,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskSpaceNoticeTest extends EmbeddedBuildCases {
-  private static final String WARNING = "A broker exits when its disk is full";
+  private static final String WARNING = "Full disks stop all writes";
   private static final String SIDE_EFFECT = "That restarts the brokers";
 
   @ParameterizedTest
-  @ValueSource(strings = {"[a, b, c, d, e, f]", "{a: {partitions: 12}}"})
+  @ValueSource(strings = {"[a, b, c, d, e, f, g]", "{a: {partitions: 12}}"})
   void warnsOncePerBuildAndMentionsRestartsOnlyForExistingCluster(String topics) throws Exception {
     copyProject("lint");
     Files.writeString(

@@ -24,10 +24,10 @@ class RetentionCapacityCheckTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      {} | {a: {partitions: 5, config: {retention.bytes: 2147483648}}} | KK3105 error | 13000
-      {} | {a: {partitions: 5, config: {retention.bytes: 1900000000}}} | KK6002 warning | 11819
-      {} | {a: {config: {retention.bytes: 1073741824}}, b: {partitions: 5}} | KK6002 warning | 11976
-      {log.retention.bytes: 1073741824} | {a: {partitions: 4}, b: {partitions: 4}} | KK6002 warning | 16584
+      {} | {a: {partitions: 5, config: {retention.bytes: 2147483648}}} | KK3105 error | 11080
+      {} | {a: {partitions: 5, config: {retention.bytes: 2097152000}}} | KK6002 warning | 10840
+      {} | {a: {config: {retention.bytes: 1073741824}}, b: {partitions: 6}} | KK6002 warning | 11336
+      {log.retention.bytes: 1073741824} | {a: {partitions: 5}, b: {partitions: 4}} | KK6002 warning | 10568
       {} | {a: {config: {retention.bytes: -1}}} | KK6002 warning | no size limit
       """)
   void reportsTotalWhenRetentionExceedsDisk(

@@ -134,6 +134,22 @@ class UpgradeTest {
   }
 
   @Test
+  void planAnnouncesSpaceGuardButNoChangeOfAccessOrSegments() throws IOException {
+    writeReleasedProject(new ReleasedBundle("partial-failures", Level.PARTIAL_FAILURES), project);
+    Compilation released = compileProject(project);
+    Compilation upgraded = upgrade(UpgradeScope.PROGRAMS_AND_PODS);
+    String plan = planOf(upgraded);
+    commit(upgraded);
+    String revert = planOf(released);
+
+    assertTrue(plan.contains(" rejects writes while disks are almost full"), plan);
+    assertTrue(revert.contains("no longer rejects writes"), revert);
+    for (String absent : List.of("authorizer.class.name", "\nAccess", "log.segment.bytes")) {
+      assertFalse((plan + revert).contains(absent), plan + revert);
+    }
+  }
+
+  @Test
   void upgradeProtectsDeclaredVolumes() throws IOException {
     writeReleasedProject(new ReleasedBundle("declared-volumes", Level.DNS_OUTAGES), project);
 

@@ -71,7 +71,7 @@ public final class RetentionCapacityCheck {
           location,
           "topic \"%s\" has retention.bytes=%s, so its partitions have no size limit"
               .formatted(name, bytes),
-          "set retention.bytes to the maximum size of a partition, because a broker exits when its disk is full");
+          "set retention.bytes to the maximum size of a partition, because full disks stop all writes");
     }
   }
 
@@ -91,7 +91,7 @@ public final class RetentionCapacityCheck {
         largestTopicLocation,
         excess.get(),
         demand.topicLimitsHelp()
-            + " for each topic that exceeds these values, or enlarge the volumes. A broker exits when its disk is full");
+            + " for each topic that exceeds these values, or enlarge the volumes. Full disks stop all writes");
   }
 
   /**
@@ -113,7 +113,7 @@ public final class RetentionCapacityCheck {
         : "\n  That restarts the brokers, and Kafka deletes the oldest records of larger partitions.";
     return check.demand.findExcess().map(excess ->
         """
-      %s. A broker exits when its disk is full.
+      %s. Full disks stop all writes.
         To make room for twice as many partitions, %s in spec.config.%s
         If the topics stay small, add "lint: {rules: {KK6002: {severity: off, reason: small topics}}}" to spec.
       """.formatted(excess, check.demand.brokerLimitsHelp(), sideEffects).strip());

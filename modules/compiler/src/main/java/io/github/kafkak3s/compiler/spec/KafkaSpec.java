@@ -65,7 +65,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "none",
       "Kafka config properties for all brokers and controllers, validated against the Kafka"
           + " version. Replication defaults are derived from the broker count, and the default"
-          + " retention size from the volume size.");
+          + " retention and segment sizes from the volume size.");
   public static final Field<KafkaSpec, LoggingSpec> LOGGING = SECTION_TYPE.optional(
       "logging", LoggingSpec.SECTION_TYPE, "INFO", "Log levels and log format.");
   public static final Field<KafkaSpec, String> RESTART = SECTION_TYPE.optional(

@@ -20,8 +20,7 @@ public final class StorageSpec extends SpecSection<StorageSpec> {
   public static final Field<StorageSpec, Quantity> SIZE = SECTION_TYPE.required(
       "size",
       FieldTypes.QUANTITY,
-      "The size of each volume. The startup probe waits 15 minutes, or longer if the volume is so"
-          + " large that recovering it at 100 MiB/s after a crash needs more time.");
+      "The size of each volume.");
   public static final Field<StorageSpec, String> CLASS = SECTION_TYPE.optional(
       "class",
       FieldTypes.DNS_NAME,

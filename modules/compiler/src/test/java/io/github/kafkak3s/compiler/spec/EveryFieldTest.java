@@ -71,8 +71,9 @@ class EveryFieldTest {
       "spec.reformat",
       "spec.clusterDomain",
       "spec.nodePools.<name>.storage.logDir",
-      // This field shares KAFKA_OPTS with jvmOptions, to which findings point.
+      // These fields share KAFKA_OPTS with jvmOptions, to which findings point.
       "spec.automaticRecovery",
+      "spec.rejectWritesOnFullDisks",
       // This field adds fixed labels to all pods.
       "spec.serviceMesh",
       // These fields control which objects, pods, volumes or ports exist.

@@ -61,8 +61,11 @@ final class KafkaYamlReferencePage {
 
       By default, Kafka keeps records for 168 hours and up to `log.retention.bytes` per partition, then deletes the oldest. The
       default size is derived from the volume size, so that four full partitions use 80% of a volume. It is lower if
-      `num.partitions` puts more than four partitions of a topic on a volume. For 10Gi, the limit is 1.5 GiB plus an active
-      segment of 512 MiB. If many topics grow that large, set a lower limit.
+      `num.partitions` puts more than four partitions of a topic on a volume. For 10Gi, the limit is 1.5 GiB.
+      If many topics grow that large, set a lower limit.
+
+      A new cluster has segments of 128 MiB, which shortens recovery and backups. They are smaller on tiny volumes, and larger above
+      512Gi per broker, for larger requests and with tiered storage.
 
       Set `log.retention.bytes` in `config` to override the default. If `config` sets a retention time above 168 hours, there is
       no default size limit. To keep all records of a topic, set `retention.bytes: -1` and `retention.ms: -1` in its `config`;

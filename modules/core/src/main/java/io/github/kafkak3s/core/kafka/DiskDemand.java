@@ -9,6 +9,7 @@ public final class DiskDemand {
   private final int brokers;
   private final long diskMib;
   private final long metadataMib;
+  private final long segmentMib;
   private double topicsMib;
   private long replicas;
 
@@ -17,6 +18,7 @@ public final class DiskDemand {
     this.brokers = brokers;
     this.diskMib = diskMib;
     this.metadataMib = metadataMib(config);
+    this.segmentMib = Math.min(1024, config.longValue("log.segment.bytes") / MEBI);
   }
 
   /** Returns the maximum size of the metadata log: its retention size plus the active segment. */
@@ -64,11 +66,14 @@ public final class DiskDemand {
     return limitsHelp("log.", 2 * replicas);
   }
 
-  /** Suggests limits that fill at most 80% of the disk, and leave space for the metadata log. */
+  /**
+   * Suggests limits that fill at most 80% of the disk, and leave space for the metadata log. The
+   * segment size never exceeds the brokers' own, because larger segments slow down recovery.
+   */
   private String limitsHelp(String prefix, long count) {
     long usableMib = Math.min(diskMib * 8 / 10, diskMib - metadataMib);
     long share = Math.max(2, usableMib / ((count + brokers - 1) / brokers));
-    long segment = Math.max(1, Math.min(1024, share / 4));
+    long segment = Math.max(1, Math.min(segmentMib, share / 4));
     return "set %1$sretention.bytes=%2$s and %1$ssegment.bytes=%3$s"
         .formatted(prefix, (share - segment) * MEBI, segment * MEBI);
   }

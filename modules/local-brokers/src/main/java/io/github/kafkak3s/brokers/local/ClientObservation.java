@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.brokers.local.child.DevelopmentKafka;
 import io.github.kafkak3s.brokers.local.child.ObservingAuthorizer;
 
@@ -7,8 +8,6 @@ import io.github.kafkak3s.brokers.local.child.ObservingAuthorizer;
 final class ClientObservation {
   private static final String AUTHORIZER = "authorizer.class.name";
   private static final String POLICY = "create.topic.policy.class.name";
-  private static final String STANDARD_AUTHORIZER =
-      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
   private static final String REASON = "to report missing topics and permissions";
 
   /** The observers extend Kafka's classes, so this JVM cannot load them. */
@@ -25,7 +24,7 @@ final class ClientObservation {
     String authorizer = server.currentValue(AUTHORIZER).orElse("");
     if (authorizer.isBlank()) {
       server.override(AUTHORIZER, PACKAGE + ".AllowAllAuthorizer", REASON);
-    } else if (authorizer.equals(STANDARD_AUTHORIZER)) {
+    } else if (authorizer.equals(AuthorizerSettings.STANDARD_AUTHORIZER)) {
       server.override(AUTHORIZER, PACKAGE + ".ObservingAuthorizer", REASON);
       if (isPermissive) {
         server.override(ObservingAuthorizer.PERMISSIVE, "true", REASON);

@@ -3,6 +3,12 @@ package io.github.kafkak3s.brokers.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.Stream;
+import java.util.Properties;
+import java.io.StringReader;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
@@ -32,6 +38,24 @@ class LocalClusterTest {
   }
 
   @Test
+  void brokersHaveNoSpaceGuard() throws Exception {
+    try (LocalCluster cluster = prepare(LocalBundles.loadGolden("smallest"));
+        Stream<Path> files = Files.walk(directory)) {
+      PodPlan plan = cluster.pods().get(0).plan();
+      Path file = files
+          .filter(each -> each.startsWith(plan.directory()) && each.endsWith("kafka-0.properties"))
+          .findFirst()
+          .orElseThrow();
+      Properties properties = new Properties();
+      properties.load(new StringReader(Files.readString(file)));
+      assertEquals("", properties.getProperty("authorizer.class.name"));
+      assertFalse(plan.command().contains(SpaceGuard.JVM_OPTION));
+      assertFalse(plan.command().contains(ProgressProbe.JVM_OPTION));
+      assertEquals(9091, plan.probedPort());
+    }
+  }
+
+  @Test
   void reportsLocalChangesAndBootstrapServers() throws Exception {
     try (LocalCluster cluster = prepare(LocalBundles.loadGolden("smallest"))) {
       assertEquals(
@@ -40,6 +64,7 @@ class LocalClusterTest {
       assertEquals(
           List.of(
               "host names",
+              "rejectWritesOnFullDisks",
               "listeners",
               "log.flush.interval.messages",
               "offsets.topic.num.partitions",

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.KafkaTool;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.references.OpenPorts;
@@ -11,6 +12,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Probe;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ public final class ProbeOnWrongPort implements NodeRule {
         checkHost(node, probe, handler, reporter);
         checkPort(node, probe, handler, reporter);
       }
+      probe.asProgressProbe().ifPresent(script -> checkAwaitedPort(node, probe, script, reporter));
       if (node.index() == 0) {
         checkExecCommand(node, probe, reporter);
       }
@@ -45,6 +48,19 @@ public final class ProbeOnWrongPort implements NodeRule {
           .help("use tcpSocket instead of httpGet");
     } else if (number.isPresent() && OpenPorts.neverOpens(node, number.get())) {
       reportClosedPort(node, probe, port.location(), "port " + number.get(), reporter);
+    }
+  }
+
+  private static void checkAwaitedPort(
+      KafkaNode node, Probe probe, ProgressProbe script, Reporter reporter) {
+    if (OpenPorts.neverOpens(node, script.port())) {
+      List<YamlScalar> command = probe.command();
+      String fault = "waits for port %s, but Kafka listens on %s"
+          .formatted(script.port(), OpenPorts.describeListenerPorts(node));
+      report(node, probe, command.get(command.size() - 2).location(), fault, reporter)
+          .consequence("after every start, the pod stays unready until the probe gives up")
+          .impact(Impact.NEVER_READY)
+          .help("change the probe's port to a port that Kafka listens on");
     }
   }
 

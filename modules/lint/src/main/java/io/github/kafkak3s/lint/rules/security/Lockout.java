@@ -17,8 +17,6 @@ import java.util.Optional;
  * and an application whose settings do not match its user or the listeners.
  */
 public final class Lockout implements LintRule {
-  private static final String STANDARD_AUTHORIZER =
-      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -39,7 +37,7 @@ public final class Lockout implements LintRule {
     Optional<NodeProperty> authorizer =
         node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
     if (authorizer.isPresent()
-        && authorizer.get().value().orElse("").trim().equals(STANDARD_AUTHORIZER)
+        && authorizer.get().value().orElse("").trim().equals(AuthorizerSettings.STANDARD_AUTHORIZER)
         && deniesByDefault(node)) {
       for (PeerListener peer : PeerListener.of(node)) {
         // Check the controller listener even for a single broker. That broker has no followers to

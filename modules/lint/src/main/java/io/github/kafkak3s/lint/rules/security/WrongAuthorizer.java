@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -14,8 +15,6 @@ import java.util.regex.Pattern;
  * KK8014: reports a ZooKeeper-based authorizer on a KRaft node, or an authorizer that Kafka lacks.
  */
 public final class WrongAuthorizer implements NodeRule {
-  private static final String STANDARD_AUTHORIZER =
-      "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
   /** Matches the names in Kafka's own packages, and the standard authorizer without its package. */
   private static final Pattern MISSPELLED_AUTHORIZER =
@@ -26,6 +25,9 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
+    if (SpaceGuard.isClassMissingOn(node)) {
+      reportMissingSpaceGuard(reporter, node);
+    }
     Optional<NodeProperty> fact =
         node.declaredConfig().findExplicit(AuthorizerSettings.CLASS_NAME_PROPERTY);
     if (fact.isEmpty() || node.usesZooKeeper()) {
@@ -34,15 +36,29 @@ public final class WrongAuthorizer implements NodeRule {
     String name = fact.get().value().orElse("").trim();
     if (ZOOKEEPER_AUTHORIZERS.contains(name)) {
       reportZooKeeperAuthorizer(reporter, node, fact.get());
-    } else if (!name.equals(STANDARD_AUTHORIZER)
+    } else if (!name.equals(AuthorizerSettings.STANDARD_AUTHORIZER)
         && MISSPELLED_AUTHORIZER.matcher(name).matches()) {
       reporter
           .at(
               fact.get().definitionLocation(),
               "authorizer.class.name is %s, but Kafka has no such authorizer".formatted(name))
           .consequence("Kafka cannot load the class and exits at startup")
-          .help("set authorizer.class.name=" + STANDARD_AUTHORIZER);
+          .help("set authorizer.class.name=" + AuthorizerSettings.STANDARD_AUTHORIZER);
     }
+  }
+
+  private static void reportMissingSpaceGuard(Reporter reporter, KafkaNode node) {
+    SpaceGuard.Authorizer guard = node.effectiveConfig().spaceGuard().orElseThrow();
+    reporter
+        .at(
+            node.effectiveConfig().locationOf(AuthorizerSettings.CLASS_NAME_PROPERTY),
+            "authorizer.class.name is %s, but the pod does not load node.jar"
+                .formatted(guard.className()))
+        .consequence("Kafka cannot load the class and exits at startup")
+        .help(guard
+            .replacedClass()
+            .map(name -> "set authorizer.class.name=" + name)
+            .orElse("remove authorizer.class.name"));
   }
 
   private static void reportZooKeeperAuthorizer(
@@ -58,6 +74,6 @@ public final class WrongAuthorizer implements NodeRule {
                 ? "Kafka " + node.release().minorVersion()
                     + " exits at startup with ClassNotFoundException"
                 : "Kafka exits at startup, because zookeeper.connect is not set")
-        .help("set authorizer.class.name=" + STANDARD_AUTHORIZER);
+        .help("set authorizer.class.name=" + AuthorizerSettings.STANDARD_AUTHORIZER);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.storage;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.DiskDemand;
@@ -43,7 +44,8 @@ public final class UnboundedRetention implements LintRule {
                 options.locationOf(RETENTION_BYTES),
                 "log.retention.bytes is -1, so partitions have no size limit")
             .consequence(
-                "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records. The broker then exits. With local-path volumes, the topic fills the whole disk of the Kubernetes node")
+                "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records, and %s. With local-path volumes, the topic fills the whole disk of the Kubernetes node"
+.formatted(effectOfFullDisk(node)))
             .help(
                 "set log.retention.bytes and log.segment.bytes. Their sum should be at most 80% of the disk size divided by the number of partitions per broker"
                     + DELETION_WARNING)
@@ -55,6 +57,10 @@ public final class UnboundedRetention implements LintRule {
         checkPartitionsFitDisk(bundle, created, node, reporter);
       }
     }
+  }
+
+  private static String effectOfFullDisk(KafkaNode node) {
+    return SpaceGuard.isActiveOn(node) ? "the brokers reject all writes" : "the broker exits";
   }
 
   /** Reports retention size limits that add up to more than the disk can hold. */
@@ -88,7 +94,7 @@ public final class UnboundedRetention implements LintRule {
                 "retention.bytes of %s is -1, so its partitions have no size limit"
                     .formatted(topic.name().orElse("a topic")))
             .consequence(
-                "if the topic grows faster than expected, it fills the disk, and the broker exits")
+                "if the topic grows faster than expected, it fills the disk, and " + effectOfFullDisk(node))
             .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);
       }
     }
@@ -107,7 +113,7 @@ public final class UnboundedRetention implements LintRule {
               firstOwnLimit.orElse(node.declaredConfig().locationOf(RETENTION_BYTES)),
               demand.findExcess().get())
           .consequence(
-              "the disk fills up before size-based retention deletes any records, and the broker exits")
+              "the disk fills up before size-based retention deletes any records, and " + effectOfFullDisk(node))
           .help((hasOwnLimits
                   ? demand.topicLimitsHelp() + " in each topic whose limits are higher"
                   : demand.brokerLimitsHelp())
