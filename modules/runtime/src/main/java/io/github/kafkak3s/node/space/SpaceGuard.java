@@ -136,7 +136,6 @@ public final class SpaceGuard {
     DiskSpace space = disk.space;
     values.put("space.rejecting", gate.isClosed() ? 1L : 0L);
     values.put("space.free", space.free());
-    values.put("space.writeLimit", space.writeLimit());
     if (disk.fullness.isFull()) {
       values.put("space.neededBytes", Fullness.resumeLimit(space) - space.free());
       values.put("space.advisedBytes", space.writeLimit() + space.margin() - space.free());

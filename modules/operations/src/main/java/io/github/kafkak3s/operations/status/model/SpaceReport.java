@@ -33,11 +33,6 @@ public record SpaceReport(Map<String, Long> values) {
     return get("free");
   }
 
-  /** Returns the free space below which the disk is full. */
-  public long writeLimit() {
-    return get("writeLimit");
-  }
-
   /** Returns the amount to free before the disk is no longer full. */
   public long neededBytes() {
     return get("neededBytes");

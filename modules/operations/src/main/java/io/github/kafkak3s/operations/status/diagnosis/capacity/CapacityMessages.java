@@ -13,6 +13,9 @@ final class CapacityMessages {
   private static final String SHARED_ADDRESS =
       "clients behind Traefik, a load balancer or a node port share an address. To allow more connections, see docs/faulty-clients.md";
 
+  private static final String SHARED_DISK =
+      "a local-path volume shares the disk of its Kubernetes node, and K3s evicts pods at 95 %";
+
   private CapacityMessages() {}
 
   static Problem heapAlmostFull(StatusContext context) {
@@ -81,25 +84,19 @@ final class CapacityMessages {
                 + " writes in a power cut (docs/sizing.md, \"Syncing\")");
   }
 
-  /**
-   * Returns the warning about a disk.
-   *
-   * @param obstacle the reason why retention cannot shrink the largest topic, or an empty text
-   */
-  static Problem diskAlmostFull(boolean isGuarded, String obstacle) {
-    String remedy = obstacle.isEmpty()
-        ? "free space or lower the retention of the largest topic now (docs/full-disks.md)\n"
-            + "a lower retention deletes the oldest records, in whole segments"
-        : obstacle;
+  static Problem diskAlmostFull() {
     return Problem.warning("Kafka's disk is almost full")
-        .withEffect(
-            isGuarded
-                ? "will reject writes if the replicas keep growing, or stop if only this disk fills"
-                : "will stop when no space is left")
+        .withEffect("will stop when no space is left")
         .withHelp(
-            remedy,
-            "a local-path volume shares the disk of its Kubernetes node, and K3s evicts pods at 95 %")
+            "free space or lower the retention of the largest topic now (docs/full-disks.md)",
+            "a lower retention deletes the oldest records, in whole segments",
+            SHARED_DISK)
         .withRule("KK6002");
+  }
+
+  /** Returns the warning for a disk whose largest topic a lower retention cannot shrink. */
+  static Problem diskAlmostFullOfKeptRecords(String obstacle) {
+    return diskAlmostFull().withHelp(obstacle, SHARED_DISK);
   }
 
   static Problem nearConnectionLimit(String property) {

@@ -164,9 +164,16 @@ public final class CapacityProblems {
           .map(topic -> RetentionAdvice.describeObstacle(LiveRetention.of(context, topic.getKey())))
           .findFirst()
           .orElse("");
+      Problem problem = obstacle.isEmpty()
+          ? CapacityMessages.diskAlmostFull()
+          : CapacityMessages.diskAlmostFullOfKeptRecords(obstacle);
+      if (guard.isGuarded()) {
+        problem = problem.withEffect(
+            "will reject writes if the replicas keep growing, or stop if only this disk fills");
+      }
       add(
           pod,
-          CapacityMessages.diskAlmostFull(guard.isGuarded(), obstacle)
+          problem
               .withEvidence("the disk of %s is at %s".formatted(pod, disk.describe()))
               .withEvidence(largest(topics)
                   .map(topic -> "its largest topic is %s, with %s"
