@@ -36,7 +36,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -54,6 +54,7 @@ data:
     connection.failed.authentication.delay.ms=1000
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
@@ -78,7 +79,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -96,6 +97,7 @@ data:
     connection.failed.authentication.delay.ms=1000
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
@@ -120,7 +122,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -138,6 +140,7 @@ data:
     connection.failed.authentication.delay.ms=1000
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
@@ -159,6 +162,15 @@ data:
           name: STDOUT
           PatternLayout:
             pattern: "[%d] %p %m (%c)%n"
+          Filters:
+            RegexFilter:
+              regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=PRODUCE,.*
+              onMatch: NEUTRAL
+              onMismatch: ACCEPT
+            BurstFilter:
+              level: ERROR
+              rate: "0.0166"
+              maxBurst: 3
       Loggers:
         Root:
           level: INFO

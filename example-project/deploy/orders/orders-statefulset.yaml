@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 4c738e675c
+    kafka-k3s/rollout: 2c453c94f3
     kafka-k3s/defaults: "14"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -42,7 +42,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 7d88d4e2213b121b9fe3323aa3151ccb21448e8ecd466ad116a5fe5528c2426e
+        kafka-k3s/config-sha256: e6fad759a6496e2b1bc2745f1bf6f463b0083cf3bfa12a10f71915fec2bf4c7a
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -132,7 +132,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true
             - CLASSPATH=/etc/kafka-k3s/node.jar
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
@@ -166,11 +166,33 @@ spec:
             limits:
               memory: 1Gi
           startupProbe:
-            tcpSocket:
-              port: replication-tls
+            exec:
+              command:
+                - /bin/bash
+                - -c
+                - |
+                  exec 2>/dev/null
+                  state=/tmp/start-probe
+                  if : </dev/tcp/127.0.0.1/$1; then : >$state; exit 0; fi
+                  IFS=. read -r now _ </proc/uptime
+                  read -ra stat </proc/1/stat
+                  read -r progress </tmp/start-progress
+                  read -r since seen <$state
+                  progress=$((stat[21]))/$progress
+                  if [ "$seen" != "$progress" ] || ! [ "$since" -le $now ]; then
+                    since=$now
+                    echo "$since $progress" >$state || since=$((stat[21] / 100))
+                  fi
+                  if [ $((now - since)) -lt $2 ]; then echo "Kafka is still starting"; exit 1; fi
+                  # No progress. Succeed, so that the liveness probe restarts the container.
+                  : >$state
+                  exit 0
+                - startup-probe
+                - "9094"
+                - "900"
             periodSeconds: 5
-            timeoutSeconds: 2
-            failureThreshold: 180
+            timeoutSeconds: 10
+            failureThreshold: 120960
           readinessProbe:
             exec:
               command:

@@ -34,8 +34,9 @@ data:
     listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
-    log.segment.bytes=536870912
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   kafka-1.properties: |
     process.roles=broker,controller
     node.id=1
@@ -60,8 +61,9 @@ data:
     listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
-    log.segment.bytes=536870912
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   kafka-2.properties: |
     process.roles=broker,controller
     node.id=2
@@ -86,8 +88,9 @@ data:
     listener.name.client.max.connections=3000
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
-    log.segment.bytes=536870912
+    log.segment.bytes=134217728
     log.flush.interval.messages=1
+    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   log4j2.yaml: |
     Configuration:
       Appenders:
@@ -95,6 +98,15 @@ data:
           name: STDOUT
           PatternLayout:
             pattern: "[%d] %p %m (%c)%n"
+          Filters:
+            RegexFilter:
+              regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=PRODUCE,.*
+              onMatch: NEUTRAL
+              onMismatch: ACCEPT
+            BurstFilter:
+              level: ERROR
+              rate: "0.0166"
+              maxBurst: 3
       Loggers:
         Root:
           level: INFO

@@ -9,6 +9,7 @@
 # - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
+# - reject produce requests while disks are almost full, as Kafka's authorizer
 # Source, permissions and how to verify the SHA-256:
 # mvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster
 apiVersion: v1
@@ -22,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 9b4caacc87cba9efc807101af863ff73d890bfb11aef482a37079ff8ff3fad98
+    kafka-k3s/jar-sha256: 45847b39c929da06f839e4b3f7616bc581744f1b684c297a0c14314d8a2d5219
 binaryData:
-  node-2-9b4caacc87cba9ef.jar: BASE64
+  node-2-45847b39c929da06.jar: BASE64

@@ -9,6 +9,7 @@
 # - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
+# - reject produce requests while disks are almost full, as Kafka's authorizer
 # Source, permissions and how to verify the SHA-256:
 # mvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster
 apiVersion: v1
@@ -22,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 70d69369783b24a611480077e7bdd913f4ae79deae925ffcb8605f13fcbb4ceb
+    kafka-k3s/jar-sha256: b38cf470ebf21bfa15b0243da35e965b6e0d1a6153c4a5f7ebc6edecc64d32af
 binaryData:
-  node-3-70d69369783b24a6.jar: BASE64
+  node-3-b38cf470ebf21bfa.jar: BASE64

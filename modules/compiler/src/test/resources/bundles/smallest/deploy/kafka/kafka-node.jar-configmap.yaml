@@ -8,6 +8,7 @@
 # - expire producer ids that threaten the heap, and keep the transaction markers of offline partitions
 # - write the addresses of the other Kafka nodes to the container's /etc/hosts
 # - report readiness and usage, reload certificates, and delete a killed backup's hard links
+# - reject produce requests while disks are almost full, as Kafka's authorizer
 # Source, permissions and how to verify the SHA-256:
 # mvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster
 apiVersion: v1
@@ -21,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 5b213e3932909507f54cdd1b70d6ff3848a8592d22e706d908b975748af58dbc
+    kafka-k3s/jar-sha256: 57d049aee5085cd7691fcf68c3541f66eaf3e31e1425c53b8a9a360d52598bbe
     kafka-k3s/program-version: "11"
 binaryData:
   node.jar: BASE64

@@ -40,7 +40,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: c260bed5b9bcd6edc069ba0b556455dce524e487500eb5a06b77822f7ea2ef6b
+        kafka-k3s/config-sha256: 2092ae76db071487c9fc6f6b23692aca266e05dede16578c94cce6d638a304f2
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
@@ -127,7 +127,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true
+            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true
             - USAGE_PORT=9309
             - /opt/kafka/bin/kafka-server-start.sh
           args:
@@ -157,11 +157,33 @@ spec:
             limits:
               memory: 1Gi
           startupProbe:
-            tcpSocket:
-              port: replication
+            exec:
+              command:
+                - /bin/bash
+                - -c
+                - |
+                  exec 2>/dev/null
+                  state=/tmp/start-probe
+                  if : </dev/tcp/127.0.0.1/$1; then : >$state; exit 0; fi
+                  IFS=. read -r now _ </proc/uptime
+                  read -ra stat </proc/1/stat
+                  read -r progress </tmp/start-progress
+                  read -r since seen <$state
+                  progress=$((stat[21]))/$progress
+                  if [ "$seen" != "$progress" ] || ! [ "$since" -le $now ]; then
+                    since=$now
+                    echo "$since $progress" >$state || since=$((stat[21] / 100))
+                  fi
+                  if [ $((now - since)) -lt $2 ]; then echo "Kafka is still starting"; exit 1; fi
+                  # No progress. Succeed, so that the liveness probe restarts the container.
+                  : >$state
+                  exit 0
+                - startup-probe
+                - "9091"
+                - "900"
             periodSeconds: 5
-            timeoutSeconds: 2
-            failureThreshold: 180
+            timeoutSeconds: 10
+            failureThreshold: 120960
           readinessProbe:
             exec:
               command:
