@@ -15,7 +15,7 @@ final class AdvisedEdits {
   private static final Pattern EDIT = Pattern.compile(
       "[Ss]et (?:spec\\.)?topics\\.\"?([\\w.-]+?)\"?\\.config\\.\"([a-z.]+)\" to (\\w+)");
 
-  private static final Pattern OPTION = Pattern.compile("kafka-k3s:generate (-D[^\\s,]+)");
+  private static final Pattern OPTION = Pattern.compile("kafka-k3s:generate \"?(-D[^\\s,\"]+)");
 
   private AdvisedEdits() {}
 
