@@ -42,15 +42,19 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
   /**
    * Waits until the workload's targets and more partitions take new writes, or exceed their pause
    * limit. The topic with two replicas needs all its brokers, so it counts only if it is named.
+   * While Kafka may reject records, only the consumer group counts.
    */
   void awaitWrites(List<String> morePartitions) {
     long start = System.currentTimeMillis();
     History before = history.read();
     Set<String> targets = new TreeSet<>(before.targetsWrittenSince(0));
     targets.removeIf(WorkloadTopic.PAIR::hasPartition);
-    targets.add(History.GROUP);
     WorkloadTopic.STANDARD.forEach(topic -> targets.addAll(topic.partitions()));
     targets.addAll(morePartitions);
+    if (before.allowsRejection()) {
+      targets.clear();
+    }
+    targets.add(History.GROUP);
     before.abandonedTargets().forEach(targets::remove);
     Wait.until("writes resume", () -> {
       History current = history.read();

@@ -219,6 +219,7 @@ final class StepRunner {
   }
 
   private void verify() throws IOException {
+    assertFalse(observer.history().read().allowsRejection(), "await-resumption must come first");
     observer.awaitWrites(List.of());
     commits.awaitApplied();
     site.cluster().awaitRolloutOfKafka();

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.faults.history;
 
+import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
 import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
@@ -83,6 +84,12 @@ public record History(List<Event> events, long end) {
   /** Returns the targets that may need an administrator before they take writes again. */
   public List<String> abandonedTargets() {
     return all(LossAllowed.class).isEmpty() ? List.of() : WorkloadTopic.TRANSACTIONS.partitions();
+  }
+
+  /** Returns whether Kafka may reject records at the end of the history. */
+  public boolean allowsRejection() {
+    List<RejectionAllowed> changes = all(RejectionAllowed.class);
+    return !changes.isEmpty() && changes.get(changes.size() - 1).allowed();
   }
 
   public List<Write> writes() {
