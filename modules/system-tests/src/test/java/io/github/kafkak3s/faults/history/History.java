@@ -1,9 +1,9 @@
 package io.github.kafkak3s.faults.history;
 
-import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.Acknowledged;
 import io.github.kafkak3s.faults.history.Event.LossAllowed;
 import io.github.kafkak3s.faults.history.Event.OffsetCommitted;
+import io.github.kafkak3s.faults.history.Event.RejectionAllowed;
 import io.github.kafkak3s.faults.history.Event.Sent;
 import java.util.ArrayList;
 import java.util.Comparator;
