@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the findings of kafka.yaml for rules that both the compiler and lint apply. */
 class SharedRulesTest {
-  private static final String TWO_TOPICS = "topics: {a: {partitions: 3}, b: {partitions: 3}}";
+  private static final String TWO_TOPICS = "topics: {a: {partitions: 4}, b: {partitions: 4}}";
 
   @TempDir
   Path directory;
@@ -50,7 +50,7 @@ class SharedRulesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      KK6002              | topics: {a: {partitions: 3}, b: {partitions: 3}}
+      KK6002              | topics: {a: {partitions: 4}, b: {partitions: 4}}
       unbounded-retention | topics: {a: {partitions: 9}}, config: {log.retention.bytes: 1Gi}
       KK3504              | topics: {a: {config: {min.insync.replicas: 1}}}
       """)
@@ -77,7 +77,7 @@ class SharedRulesTest {
     String limits = warning.replaceFirst(
         "(?s).*set (\\S+)=(\\d+) and (\\S+)=(\\d+) .*", "config: {$1: $2, $3: $4}");
     String override = warning.replaceFirst("(?s).*add \"(.*)\" to spec.*", "$1");
-    assertEquals(List.of(), compilerWarnings(TWO_TOPICS.replace("3", "6") + ", " + limits));
+    assertEquals(List.of(), compilerWarnings(TWO_TOPICS.replace("4", "8") + ", " + limits));
     assertEquals(List.of(), compilerWarnings(TWO_TOPICS + ", " + override));
   }
 

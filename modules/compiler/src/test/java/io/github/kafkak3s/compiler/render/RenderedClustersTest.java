@@ -152,11 +152,11 @@ class RenderedClustersTest {
       assertEquals(opened, ports);
       String probed = pool.has(Role.BROKER) ? "replication" : "controller";
       boolean waits = cluster.nodes().size() > 1;
-      for (String probe : List.of("startupProbe", "readinessProbe")) {
-        boolean isScript = waits && probe.equals("readinessProbe");
-        assertEquals(
-            isScript ? null : probed, Trees.valueAt(container, probe, "tcpSocket", "port"));
-      }
+      assertEquals(
+          waits ? null : probed, Trees.valueAt(container, "readinessProbe", "tcpSocket", "port"));
+      assertEquals(
+          opened.get(probed).toString(),
+          Trees.listAt(container, "startupProbe", "exec", "command").get(4));
       String liveness =
           Trees.listAt(container, "livenessProbe", "exec", "command").toString();
       assertTrue(liveness.contains("/127.0.0.1/" + opened.get(probed) + " "), liveness);

@@ -19,6 +19,8 @@ class DiskBottlenecksTest {
       slow follower       | 600 2 2 0    | 0 250 95 1     | Kafka's disk on node node-2 slows down all writes
       all disks at limit  | 180 15 200 5 | 170 18 220 5   | The disks limit the rate of writes
       one a bit slower    | 400 40 200 5 | 400 90 220 5   | The disks limit the rate of writes
+      disks and CPU busy  | 377 37 150 58 | 432 49 198 54 | The disks limit the rate of writes
+      CPU adds the most   | 300 20 200 130 | 300 20 200 130 |
       idle                | 0 0 0 0      | 0 0 0 0        |
       fast and busy disks | 20 2 150 10  | 20 2 150 10    |
       busy CPU            | 300 20 90 80 | 300 25 90 80   |

@@ -94,9 +94,13 @@ public record LogLoading(
     return log.matches(END).stream().map(TimedMatch::time).findFirst();
   }
 
-  /** Estimates the remaining time from the speed so far. */
+  /** Estimates the remaining time from the speed so far, once a tenth is done. */
   public Optional<Duration> remainingTime() {
     Progress work = isRecovery ? bytes : partitions;
+    // Small partitions finish first, and say little about the speed of the large ones.
+    if (work.done() < work.total() / 10) {
+      return Optional.empty();
+    }
     return elapsed
         .filter(time -> time.toSeconds() > 0)
         .flatMap(time -> work.remainingTime((double) work.done() / time.toSeconds()));

@@ -17,8 +17,8 @@ import java.util.Optional;
  * replica, and a slow follower stays in sync because the producers slow down with it.
  */
 public final class DiskBottlenecks {
-  /** Fewer requests or syncs in a minute give no reliable mean. */
-  private static final long MIN_EVENTS = 20;
+  /** Fewer requests or syncs in a minute give no reliable mean. A slow disk completes only few. */
+  private static final long MIN_EVENTS = 5;
 
   private static final Duration SLOW_PRODUCE = Duration.ofMillis(100);
 
@@ -32,9 +32,6 @@ public final class DiskBottlenecks {
 
   /** A disk that syncs for less of the time has spare capacity. */
   private static final long BUSY_PERCENT = 50;
-
-  /** The CPU is the bottleneck if the wait for it is at least this part of the syncs' time. */
-  private static final double CPU_WAIT_SHARE = 0.25;
 
   private final StatusContext context;
   private final Map<PodState, ServiceTimes> brokers = new LinkedHashMap<>();
@@ -83,11 +80,15 @@ public final class DiskBottlenecks {
     return Optional.empty();
   }
 
+  /** Assumes that all waiting for a CPU has happened in syncs, so a busy CPU blames no disk. */
   private boolean isSaturated(PodState pod) {
     ServiceTimes times = brokers.get(pod);
-    return syncTime(pod).compareTo(SLOW_SYNC) >= 0
-        && times.syncPercent() >= BUSY_PERCENT
-        && times.cpuWaitPercent() < CPU_WAIT_SHARE * times.syncPercent();
+    long diskPercent = times.syncPercent() - times.cpuWaitPercent();
+    if (diskPercent < BUSY_PERCENT) {
+      return false;
+    }
+    Duration diskTime = syncTime(pod).multipliedBy(diskPercent).dividedBy(times.syncPercent());
+    return diskTime.compareTo(SLOW_SYNC) >= 0;
   }
 
   private boolean standsOut(PodState pod, List<PodState> syncing) {
