@@ -76,6 +76,8 @@ class GeneratedBundleStartupTest {
       "log.flush.interval.messages",
       "offsets.topic.num.partitions",
       "transaction.state.log.num.partitions",
+      "authorizer.class.name",
+      "rejectWritesOnFullDisks",
       "host names",
       "heap",
       "garbage collection log",
