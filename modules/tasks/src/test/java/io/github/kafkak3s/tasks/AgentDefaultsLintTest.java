@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +32,14 @@ class AgentDefaultsLintTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--override=a=b, ''", "--override=authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls, KK8014 error"})
+  @CsvSource({
+    "--override=a=b, ''",
+    "--override=authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls, KK8014 error"
+  })
   void reportsGuardWithoutAgent(String argument, String expected) throws IOException {
     String patch = patch(
-        operation("replace", "command/5", "KAFKA_OPTS=-Da=b"), operation("add", "args/-", argument));
+        operation("replace", "command/5", "KAFKA_OPTS=-Da=b"),
+        operation("add", "args/-", argument));
     assertEquals(expected, lint(patch, "KK8014"));
   }
 
@@ -53,7 +56,8 @@ class AgentDefaultsLintTest {
   }
 
   private static String operation(String op, String path, String value) {
-    return "{op: %s, path: /spec/template/spec/containers/0/%s, value: %s}".formatted(op, path, value);
+    return "{op: %s, path: /spec/template/spec/containers/0/%s, value: %s}"
+        .formatted(op, path, value);
   }
 
   private static String patch(String... operations) {

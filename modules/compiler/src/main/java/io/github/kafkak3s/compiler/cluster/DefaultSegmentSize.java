@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Computes the segment size of a new cluster. Log recovery and backups read the whole active segment
- * of each partition, and retention deletes only whole segments, so Kafka's 1 GiB makes all three
- * slow.
+ * Computes the segment size of a new cluster. Log recovery and backups read the whole active
+ * segment of each partition, and retention deletes only whole segments, so Kafka's 1 GiB makes all
+ * three slow.
  */
 final class DefaultSegmentSize {
   private static final long MEBI = 1L << 20;

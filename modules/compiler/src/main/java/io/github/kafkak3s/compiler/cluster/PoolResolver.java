@@ -3,8 +3,6 @@ package io.github.kafkak3s.compiler.cluster;
 import static io.github.kafkak3s.core.diagnostics.InputRules.MISSING_FIELD;
 import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -21,6 +19,8 @@ import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -24,7 +24,6 @@ public final class SecurityOptions {
   private static final String ALLOWED_PATHS =
       CONFIG_PROVIDERS_PROPERTY + "." + TLS_PROVIDER_NAME + ".param.allowed.paths";
 
-
   private SecurityOptions() {}
 
   /**

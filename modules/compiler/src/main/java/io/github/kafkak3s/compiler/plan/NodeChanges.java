@@ -1,16 +1,16 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.ArrayList;
@@ -150,13 +150,14 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
     if (SpaceGuard.isActiveOn(was) == rejects || !was.isBroker() || !now.isBroker()) {
       return Optional.empty();
     }
-    return Optional.of(new Detail(
-        KafkaSpec.REJECT_WRITES_ON_FULL_DISKS.name(),
-        Optional.of(Boolean.toString(!rejects)),
-        Optional.of(Boolean.toString(rejects)),
-        rejects
-            ? "rejects writes while disks are almost full"
-            : "no longer rejects writes while disks are almost full, so a broker exits when its disk is full"));
+    return Optional.of(
+        new Detail(
+            KafkaSpec.REJECT_WRITES_ON_FULL_DISKS.name(),
+            Optional.of(Boolean.toString(!rejects)),
+            Optional.of(Boolean.toString(rejects)),
+            rejects
+                ? "rejects writes while disks are almost full"
+                : "no longer rejects writes while disks are almost full, so a broker exits when its disk is full"));
   }
 
   private static Map<String, String> imageOf(KafkaNode node) {

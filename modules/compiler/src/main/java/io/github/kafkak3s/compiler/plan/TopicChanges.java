@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.plan;
 
-import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
@@ -9,6 +8,7 @@ import io.github.kafkak3s.compiler.transition.DeclaredTopic;
 import io.github.kafkak3s.compiler.transition.DifferenceKind;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.TopicDifference;
+import io.github.kafkak3s.core.kafka.RetentionLimit;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;

@@ -7,8 +7,9 @@ import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Role;
 
 /**
- * The defaults of a pool that depend on the user's patches. A pod without {@code node.jar} could not
- * load the space guard, and a patch that was written for the TCP startup probe keeps that probe.
+ * The defaults of a pool that depend on the user's patches. A pod without {@code node.jar} could
+ * not load the space guard, and a patch that was written for the TCP startup probe keeps that
+ * probe.
  *
  * @param hasSpaceGuard whether the space guard is the authorizer of the pool's Kafka nodes
  * @param keepsPortProbe whether the TCP startup probe replaces the probe that follows progress
@@ -20,7 +21,8 @@ record AgentDefaults(boolean hasSpaceGuard, boolean keepsPortProbe) {
         || !patches.hasPatchesFor("StatefulSet", pool.objectName())) {
       return new AgentDefaults(wantsGuard, false);
     }
-    PatchApplier.Trial withProgress = new AgentDefaults(wantsGuard, false).tryOn(cluster, pool, patches);
+    PatchApplier.Trial withProgress =
+        new AgentDefaults(wantsGuard, false).tryOn(cluster, pool, patches);
     PatchApplier.Trial withPort = new AgentDefaults(wantsGuard, true).tryOn(cluster, pool, patches);
     boolean keepsPortProbe = withPort.errors() == withProgress.errors()
         ? !PatchedKafkaContainer.of(withProgress.patched()).supportsProgressProbe()

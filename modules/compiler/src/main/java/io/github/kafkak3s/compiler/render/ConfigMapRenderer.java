@@ -1,12 +1,12 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

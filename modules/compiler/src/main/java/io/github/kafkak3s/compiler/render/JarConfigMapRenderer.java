@@ -1,11 +1,11 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
@@ -113,7 +113,8 @@ public final class JarConfigMapRenderer {
    * Returns the header comment for the manifest file of a program's ConfigMap, or an empty string
    * for any other object.
    */
-  static String fileHeaderComment(Map<String, Object> object, OutputVersions versions, LegacyOutputHooks compatibility) {
+  static String fileHeaderComment(
+      Map<String, Object> object, OutputVersions versions, LegacyOutputHooks compatibility) {
     if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) != null
         && object.get("binaryData") instanceof Map<?, ?> data) {
       for (Object key : data.keySet()) {
@@ -132,7 +133,9 @@ public final class JarConfigMapRenderer {
       if (jar.startsWith(program.packageName())) {
         String text = "%s %s. It can:\n- %s"
             .formatted(
-                program.fileName(), program.access(), String.join("\n- ", program.abilitiesIn(versions)));
+                program.fileName(),
+                program.access(),
+                String.join("\n- ", program.abilitiesIn(versions)));
         return Optional.of(
             jar.equals(program.fileName())
                 ? text

@@ -1,13 +1,13 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LoggingSpec;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -26,7 +26,9 @@ import java.util.Map;
 record LoggingFile(String key, String text, String jvmOption) {
   private static final String PATTERN = "[%d] %p %m (%c)%n";
 
-  /** The entry that Kafka logs, with a stack trace, for each request that the space guard rejects. */
+  /**
+   * The entry that Kafka logs, with a stack trace, for each request that the space guard rejects.
+   */
   private static final String REJECTED_WRITE =
       "Unexpected error handling request RequestHeader(apiKey=PRODUCE,";
 

@@ -66,7 +66,8 @@ final class PatchApplier {
   }
 
   boolean hasPatchesFor(String kind, String name) {
-    return all.stream().anyMatch(patch -> patch.kind().equals(kind) && patch.name().equals(name));
+    return all.stream()
+        .anyMatch(patch -> patch.kind().equals(kind) && patch.name().equals(name));
   }
 
   /**

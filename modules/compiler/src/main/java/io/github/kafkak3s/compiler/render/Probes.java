@@ -1,7 +1,5 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -13,6 +11,8 @@ import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
+import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import java.util.List;
 
 /**

@@ -17,10 +17,8 @@ public final class StorageSpec extends SpecSection<StorageSpec> {
   static final SectionType<StorageSpec> SECTION_TYPE =
       new SectionType<>("the volumes of each pod", StorageSpec::new);
 
-  public static final Field<StorageSpec, Quantity> SIZE = SECTION_TYPE.required(
-      "size",
-      FieldTypes.QUANTITY,
-      "The size of each volume.");
+  public static final Field<StorageSpec, Quantity> SIZE =
+      SECTION_TYPE.required("size", FieldTypes.QUANTITY, "The size of each volume.");
   public static final Field<StorageSpec, String> CLASS = SECTION_TYPE.optional(
       "class",
       FieldTypes.DNS_NAME,

@@ -39,8 +39,8 @@ final class RetentionTexts {
   }
 
   /**
-   * Returns one sentence for each loss, about the records that Kafka really deletes ({@code
-   * UnifiedLog.deleteOldSegments}).
+   * Returns one sentence for each loss, about the records that Kafka really deletes
+   * ({@code UnifiedLog.deleteOldSegments}).
    */
   static String describeDeletions(List<Change> losses) {
     return String.join(

@@ -105,7 +105,7 @@ final class TopicRetentionTransitions {
             RETENTION_LOWERED,
             describeLosses(topic.requestedLosses())
                 + " if the live topic has the higher value. "
- + RetentionTexts.describeDeletions(topic.requestedLosses()),
+                + RetentionTexts.describeDeletions(topic.requestedLosses()),
             "if you did not intend this, restore the deployed manifests from Git and commit them. Then run the generate goal again, and review its plan"));
   }
 

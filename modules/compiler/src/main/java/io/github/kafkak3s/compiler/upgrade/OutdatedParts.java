@@ -1,8 +1,8 @@
 package io.github.kafkak3s.compiler.upgrade;
 
-import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;

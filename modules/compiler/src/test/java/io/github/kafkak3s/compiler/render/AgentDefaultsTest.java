@@ -2,22 +2,23 @@ package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which pods get the space guard and the startup probe that follows progress. */
 class AgentDefaultsTest {
@@ -26,7 +27,13 @@ class AgentDefaultsTest {
   private static final String REMOVE_AGENT = "{op: remove, path: KAFKA/command/5}";
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"{} | WITHOUT_ACLS", "spec: {tls: {secret: tls}} | WITHOUT_ACLS", SECURED + " | WITH_ACLS"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{} | WITHOUT_ACLS",
+        "spec: {tls: {secret: tls}} | WITHOUT_ACLS",
+        SECURED + " | WITH_ACLS"
+      })
   void guardMatchesAuthorization(String changes, SpaceGuard.Authorizer guard) throws IOException {
     assertEquals(guard.className(), authorizer(render(changes), "kafka"));
   }
@@ -108,7 +115,8 @@ class AgentDefaultsTest {
 
   private static List<RenderedObject> render(Cluster cluster, String... operations) {
     List<ObjectPatch> patches = List.of(operations).stream()
-        .map(each -> TestPatches.parsePatch("StatefulSet", "kafka", each.replace("KAFKA/", KAFKA + "/")))
+        .map(each ->
+            TestPatches.parsePatch("StatefulSet", "kafka", each.replace("KAFKA/", KAFKA + "/")))
         .toList();
     Findings findings = new Findings();
     List<RenderedObject> objects = Renderer.render(cluster, patches, findings);

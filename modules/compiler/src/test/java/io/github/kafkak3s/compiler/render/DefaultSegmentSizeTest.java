@@ -1,13 +1,11 @@
 package io.github.kafkak3s.compiler.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Map;
-import io.github.kafkak3s.core.kafka.BrokerConfig;
 
 /** Tests the segment size of a new cluster. Sizes are in MiB, and 0 means that none is set. */
 class DefaultSegmentSizeTest {
@@ -17,7 +15,9 @@ class DefaultSegmentSizeTest {
     "600Gi, 1, 256", "300Gi, 4, 512", "2Ti, 1, 512", "3Ti, 1, 0", "1Ei, 1, 0"
   })
   void growsWithVolumes(String size, int volumes, long segment) {
-    Map<String, String> options = options("nodePools: {kafka: {storage: {size: %s, volumes: %s, class: longhorn}}}".formatted(size, volumes));
+    Map<String, String> options =
+        options("nodePools: {kafka: {storage: {size: %s, volumes: %s, class: longhorn}}}"
+            .formatted(size, volumes));
     assertEquals(segment, mebibytes(options, "log.segment.bytes"));
   }
 

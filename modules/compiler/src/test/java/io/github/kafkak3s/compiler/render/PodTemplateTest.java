@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
 import java.util.List;
@@ -152,7 +152,7 @@ class PodTemplateTest {
                 + " -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true"
                 + " -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts"
                 + " -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true"
- + " -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true -XX:+UseZGC -Da=b",
+                + " -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true -XX:+UseZGC -Da=b",
             "USAGE_PORT=9309",
             "/opt/kafka/bin/kafka-server-start.sh"),
         command.subList(command.size() - 3, command.size()));

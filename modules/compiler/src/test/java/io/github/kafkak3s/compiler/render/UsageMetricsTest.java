@@ -3,8 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
@@ -20,6 +18,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UsageMetricsTest {
   private static Map<String, Object> render(String metrics, String file) {
@@ -52,8 +52,8 @@ class UsageMetricsTest {
   @ParameterizedTest
   @CsvSource({"podMonitor: true, 9", "alerts: true, 9", "alerts: false, 5"})
   void dashboardHasAgentPanelsOnlyIfPortIsScraped(String field, int panels) {
-    Map<String, Object> map = render(
-        "{dashboard: true, %s}".formatted(field), "kafka-dashboard-configmap.yaml");
+    Map<String, Object> map =
+        render("{dashboard: true, %s}".formatted(field), "kafka-dashboard-configmap.yaml");
     String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");
     assertEquals(panels, Trees.listAt(Trees.parseYaml(dashboard), "panels").size());
   }

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.brokers.local;
 
-import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.brokers.local.child.DevelopmentKafka;
 import io.github.kafkak3s.brokers.local.child.ObservingAuthorizer;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 
 /** Configures development brokers to log the client activity that {@link DenialLog} reads. */
 final class ClientObservation {

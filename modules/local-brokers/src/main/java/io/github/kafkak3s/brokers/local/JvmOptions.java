@@ -1,10 +1,10 @@
 package io.github.kafkak3s.brokers.local;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.core.kafka.HeapSize;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.nio.file.Path;
 import java.util.ArrayList;

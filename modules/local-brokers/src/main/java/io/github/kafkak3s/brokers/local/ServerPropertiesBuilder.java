@@ -1,14 +1,14 @@
 package io.github.kafkak3s.brokers.local;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kafka.Voter;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.EnvVariable;

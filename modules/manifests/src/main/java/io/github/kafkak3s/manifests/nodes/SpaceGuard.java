@@ -45,7 +45,9 @@ public final class SpaceGuard {
 
   private SpaceGuard() {}
 
-  /** Returns whether a Kafka node names the guard, but definitely does not load {@code node.jar}. */
+  /**
+   * Returns whether a Kafka node names the guard, but definitely does not load {@code node.jar}.
+   */
   public static boolean isClassMissingOn(KafkaNode node) {
     Environment environment = node.environment();
     return node.effectiveConfig().spaceGuard().isPresent()

@@ -1,13 +1,13 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Probe;
+import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

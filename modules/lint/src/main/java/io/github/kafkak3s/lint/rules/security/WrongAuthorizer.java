@@ -1,12 +1,12 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.lint.rules.storage;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.DiskDemand;
@@ -10,6 +9,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.math.BigDecimal;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class UnboundedRetention implements LintRule {
                 "log.retention.bytes is -1, so partitions have no size limit")
             .consequence(
                 "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records, and %s. With local-path volumes, the topic fills the whole disk of the Kubernetes node"
-.formatted(effectOfFullDisk(node)))
+                    .formatted(effectOfFullDisk(node)))
             .help(
                 "set log.retention.bytes and log.segment.bytes. Their sum should be at most 80% of the disk size divided by the number of partitions per broker"
                     + DELETION_WARNING)
@@ -93,8 +93,8 @@ public final class UnboundedRetention implements LintRule {
                 topic.location(),
                 "retention.bytes of %s is -1, so its partitions have no size limit"
                     .formatted(topic.name().orElse("a topic")))
-            .consequence(
-                "if the topic grows faster than expected, it fills the disk, and " + effectOfFullDisk(node))
+            .consequence("if the topic grows faster than expected, it fills the disk, and "
+                + effectOfFullDisk(node))
             .help("set retention.bytes to the maximum size of a partition" + DELETION_WARNING);
       }
     }
@@ -112,8 +112,8 @@ public final class UnboundedRetention implements LintRule {
           .at(
               firstOwnLimit.orElse(node.declaredConfig().locationOf(RETENTION_BYTES)),
               demand.findExcess().get())
-          .consequence(
-              "the disk fills up before size-based retention deletes any records, and " + effectOfFullDisk(node))
+          .consequence("the disk fills up before size-based retention deletes any records, and "
+              + effectOfFullDisk(node))
           .help((hasOwnLimits
                   ? demand.topicLimitsHelp() + " in each topic whose limits are higher"
                   : demand.brokerLimitsHelp())
