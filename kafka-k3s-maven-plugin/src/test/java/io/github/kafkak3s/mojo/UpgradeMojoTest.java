@@ -44,6 +44,7 @@ class UpgradeMojoTest extends GitProjectCases {
     assertContainsAll(run(check), warning, "access that was revoked by hand", ":upgrade");
     run(generate);
     verify(generate.getLog()).warn(startsWith(warning));
+    verify(generate.getLog()).warn(contains("can fill the disks and stop all brokers"));
     assertEquals(released, manifests());
 
     String output = run(upgrade);

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reports bundles that the {@code upgrade} goal would change. A notice never fails the build. */
 record UpgradeNotices(Project project) {
@@ -21,38 +20,48 @@ record UpgradeNotices(Project project) {
     Map<Notice, List<String>> directories = new LinkedHashMap<>();
     compilation
         .clusters()
-        .forEach((directory, cluster) -> noticeFor(new OutdatedParts(cluster))
-            .ifPresent(notice -> directories
+        .forEach((directory, cluster) -> noticesFor(new OutdatedParts(cluster))
+            .forEach(notice -> directories
                 .computeIfAbsent(notice, any -> new ArrayList<>())
                 .add(project.outputDisplayPath() + "/" + directory)));
     directories.forEach((notice, names) -> Console.logAtSeverity(
         project.log(), notice.severity(), Texts.joinWithAnd(names) + ": " + notice.text()));
   }
 
-  private Optional<Notice> noticeFor(OutdatedParts outdated) {
-    if (!outdated.severePodBugs().isEmpty()) {
-      List<String> sentences = new ArrayList<>(List.of("this plugin has newer pod defaults."));
-      sentences.addAll(outdated.severePodBugs());
-      sentences.addAll(outdated.knownBugs());
-      sentences.add("To upgrade with one rolling update, run: " + project.commandLine("upgrade")
-          + " -Dkafka-k3s.restartKafka");
-      return Optional.of(new Notice(Severity.WARNING, String.join(" ", sentences)));
-    }
+  /** Returns every warning, or else the next step of the upgrade. */
+  private List<Notice> noticesFor(OutdatedParts outdated) {
+    List<Notice> notices = new ArrayList<>();
     if (!outdated.withoutRestart().isEmpty()) {
-      List<String> sentences = new ArrayList<>();
-      sentences.add(
-          "this plugin has a newer %s.".formatted(Texts.joinWithAnd(outdated.withoutRestart())));
-      sentences.addAll(outdated.knownBugs());
-      sentences.add("To upgrade without restarting Kafka, run: " + project.commandLine("upgrade"));
-      Severity severity = outdated.knownBugs().isEmpty() ? Severity.INFO : Severity.WARNING;
-      return Optional.of(new Notice(severity, String.join(" ", sentences)));
+      notices.add(programNotice(outdated));
     }
-    if (outdated.hasOlderPodDefaults()) {
-      return Optional.of(new Notice(
+    if (!outdated.severePodBugs().isEmpty()) {
+      notices.removeIf(notice -> notice.severity() == Severity.INFO);
+      notices.add(podWarning(outdated));
+    }
+    if (notices.isEmpty() && outdated.hasOlderPodDefaults()) {
+      notices.add(new Notice(
           Severity.INFO,
           "this plugin has newer pod defaults, which restart Kafka. Once these manifests have rolled out, run: "
               + project.commandLine("upgrade") + " -Dkafka-k3s.restartKafka"));
     }
-    return Optional.empty();
+    return notices;
+  }
+
+  private Notice programNotice(OutdatedParts outdated) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "this plugin has a newer %s.".formatted(Texts.joinWithAnd(outdated.withoutRestart())));
+    sentences.addAll(outdated.knownBugs());
+    sentences.add("To upgrade without restarting Kafka, run: " + project.commandLine("upgrade"));
+    Severity severity = outdated.knownBugs().isEmpty() ? Severity.INFO : Severity.WARNING;
+    return new Notice(severity, String.join(" ", sentences));
+  }
+
+  private Notice podWarning(OutdatedParts outdated) {
+    List<String> sentences = new ArrayList<>(List.of("this plugin has newer pod defaults."));
+    sentences.addAll(outdated.severePodBugs());
+    sentences.add("To upgrade with one rolling update, run: " + project.commandLine("upgrade")
+        + " -Dkafka-k3s.restartKafka");
+    return new Notice(Severity.WARNING, String.join(" ", sentences));
   }
 }
