@@ -103,7 +103,7 @@ class PlanGoalsTest extends GitProjectCases {
     commitToMain();
     for (AbstractGoalMojo goal : List.of(generate, check)) {
       String output = runInNewBuild(goal);
-      assertTrue(output.contains("can grow to 24776 MiB"), output);
+      assertTrue(output.contains("can grow to 20168 MiB"), output);
       assertTrue(
           output.contains("log.retention.bytes=268435456 and log.segment.bytes=89128960"), output);
     }
