@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,7 +27,7 @@ final class ElectionRequest {
   private static final Duration LIFETIME = Duration.ofMinutes(2);
 
   /** Outlasts a long garbage collection, or the restart of a held container. */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(15);
 
   private static final long RETRY_MILLIS = 500;
 
@@ -62,9 +63,12 @@ final class ElectionRequest {
       throws IOException, ExecutionException, InterruptedException {
     if (isNew()) {
       deferred = offline.stream().map(PartitionState::id).collect(Collectors.toSet());
-      held = queryPatiently(offline.stream()
-          .flatMap(partition -> partition.offlineReplicas().stream())
-          .collect(Collectors.toSet()));
+      held = queryWithRetries(
+          brokers::query,
+          RETRY_TIMEOUT,
+          offline.stream()
+              .flatMap(partition -> partition.offlineReplicas().stream())
+              .collect(Collectors.toSet()));
       expiryNanos = System.nanoTime() + LIFETIME.toNanos();
       Files.delete(file);
     }
@@ -76,15 +80,18 @@ final class ElectionRequest {
   }
 
   /** Repeats the query of a silent agent, because an absent broker's records may be discarded. */
-  private Collection<PeerLogs> queryPatiently(Set<Integer> offlineBrokers)
+  static Collection<PeerLogs> queryWithRetries(
+      Function<Set<Integer>, Map<Integer, PeerLogs>> query,
+      Duration timeout,
+      Set<Integer> offlineBrokers)
       throws InterruptedException {
     long startNanos = System.nanoTime();
     Map<Integer, PeerLogs> peers = new HashMap<>();
     Set<Integer> silent = new HashSet<>(offlineBrokers);
     while (true) {
-      peers.putAll(brokers.query(silent));
+      peers.putAll(query.apply(silent));
       silent.removeIf(broker -> peers.get(broker).phase() != PeerLogs.Phase.ABSENT);
-      if (silent.isEmpty() || System.nanoTime() - startNanos >= PATIENCE.toNanos()) {
+      if (silent.isEmpty() || System.nanoTime() - startNanos >= timeout.toNanos()) {
         return peers.values();
       }
       Thread.sleep(RETRY_MILLIS);

@@ -4,23 +4,23 @@ import io.github.kafkak3s.program.DiskSpace;
 import java.util.Collection;
 
 /**
- * How full a broker's fullest disk is, in ascending order. The names are part of the agent's page
- * and of its usage report.
+ * How full a broker's fullest disk is, in ascending order. The agents exchange these names, so they
+ * must not change.
  */
 enum Fullness {
-  AMPLE,
+  NORMAL,
   /** The disk will be full soon after another replica's disk. */
-  TIGHT,
+  NEARLY_FULL,
   /** The disk has reached its limit for writes. */
   FULL,
   /** The disk is below the kubelet's limit, which rejected writes would have prevented. */
   EXHAUSTED;
 
   /** The status goal and the alerts warn at the same percentage. */
-  private static final int TIGHT_FREE_PERCENT = 15;
+  private static final int NEARLY_FULL_FREE_PERCENT = 15;
 
-  /** With this much room above its limit, a large disk is not tight. */
-  private static final long AMPLE_ROOM_BYTES = 10L << 30;
+  /** With this much room above its limit, a large disk is not nearly full. */
+  private static final long NEARLY_FULL_ROOM_BYTES = 10L << 30;
 
   /**
    * Classifies a disk.
@@ -34,9 +34,9 @@ enum Fullness {
     if (disk.free() < (wasFull ? resumeLimit(disk) : disk.writeLimit())) {
       return FULL;
     }
-    long ample =
-        Math.min(disk.total() / 100 * TIGHT_FREE_PERCENT, disk.writeLimit() + AMPLE_ROOM_BYTES);
-    return disk.free() < ample ? TIGHT : AMPLE;
+    long threshold = Math.min(
+        disk.total() / 100 * NEARLY_FULL_FREE_PERCENT, disk.writeLimit() + NEARLY_FULL_ROOM_BYTES);
+    return disk.free() < threshold ? NEARLY_FULL : NORMAL;
   }
 
   /** Returns the free bytes that a full disk must regain, so that writes do not resume briefly. */
@@ -59,6 +59,6 @@ enum Fullness {
     if (full >= Math.min(2, brokers.size())) {
       return true;
     }
-    return brokers.contains(FULL) && brokers.contains(TIGHT);
+    return brokers.contains(FULL) && brokers.contains(NEARLY_FULL);
   }
 }

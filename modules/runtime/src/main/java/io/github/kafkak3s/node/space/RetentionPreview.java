@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
  * space.topicBytes.TOPIC     the size of the topic's replicas
  * space.idleSeconds.TOPIC    the age of its newest record, which is negative in the future
  * space.frees.TOPIC.LIMIT    the bytes that retention.bytes=LIMIT deletes, if any
- * space.deletingBytes        the size of the deleted segments whose files still exist
  * </pre>
  */
 final class RetentionPreview {
@@ -45,7 +44,6 @@ final class RetentionPreview {
       freedByLimit(logs.stream().map(PartitionLog::segmentSizes).collect(Collectors.toList()))
           .forEach((limit, bytes) -> values.put("space.frees." + topic + "." + limit, bytes));
     }
-    values.put("space.deletingBytes", DeletedSegments.bytesIn(directory));
     return values;
   }
 

@@ -8,6 +8,7 @@ import io.github.kafkak3s.program.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ public final class SpaceGuard {
   public static final long PAUSE_MILLIS = 250;
   public static final long PREVIEW_PAUSE_MILLIS = 10_000;
 
-  /** The pause between the readings of the peers while every disk has ample room. */
+  /** The pause between the readings of the peers while no disk is nearly full. */
   private static final long RELAXED_PAUSE_MILLIS = 3_000;
 
   private static final long CLOSED_RELEASE_PAUSE_MILLIS = 1_000;
@@ -112,7 +113,7 @@ public final class SpaceGuard {
         .map(HostAndPort::host)
         .filter(host -> !host.equals(context.node().host()))
         .collect(Collectors.toList()));
-    return readings().stream().allMatch(Fullness.AMPLE::equals)
+    return readings().stream().allMatch(Fullness.NORMAL::equals)
         ? RELAXED_PAUSE_MILLIS
         : PAUSE_MILLIS;
   }
@@ -126,8 +127,15 @@ public final class SpaceGuard {
   /** Updates the {@link RetentionPreview}, and returns the milliseconds until the next run. */
   public long previewRetention() throws IOException {
     FullestDisk disk = fullest;
-    boolean isNeeded = disk.fullness != Fullness.AMPLE && context.view().isBrokerRunning();
-    preview = isNeeded ? RetentionPreview.ofFileSystem(disk.directory) : Map.of();
+    boolean isNeeded = disk.fullness != Fullness.NORMAL && context.view().isBrokerRunning();
+    Map<String, Long> values = new HashMap<>();
+    if (isNeeded) {
+      values.putAll(RetentionPreview.ofFileSystem(disk.directory));
+      if (disk.fullness.isFull()) {
+        values.put("space.deletingBytes", DeletedSegments.bytesIn(disk.directory));
+      }
+    }
+    preview = values;
     return PREVIEW_PAUSE_MILLIS;
   }
 

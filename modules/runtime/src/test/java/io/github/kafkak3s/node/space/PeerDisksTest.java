@@ -40,12 +40,12 @@ class PeerDisksTest {
   @Test
   void readsPeerAgainAfterItsFailure() {
     peers.update(HOSTS);
-    pages.put("kafka-2", Optional.of("TIGHT\n"));
+    pages.put("kafka-2", Optional.of("NEARLY_FULL\n"));
 
     nanos += PeerDisks.EXPIRY_NANOS / 2;
     peers.update(HOSTS);
 
-    assertEquals(List.of(Fullness.TIGHT), peers.current());
+    assertEquals(List.of(Fullness.NEARLY_FULL), peers.current());
   }
 
   @Test
