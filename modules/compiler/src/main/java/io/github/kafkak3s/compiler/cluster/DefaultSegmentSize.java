@@ -3,24 +3,14 @@ package io.github.kafkak3s.compiler.cluster;
 import static io.github.kafkak3s.compiler.cluster.DefaultRetention.SEGMENT_BYTES_PROPERTY;
 
 import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.SegmentSize;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Computes the segment size of a new cluster. Log recovery and backups read the whole active
- * segment of each partition, and retention deletes only whole segments, so Kafka's 1 GiB makes all
- * three slow.
- */
+/** Computes the {@link SegmentSize} of a new cluster. */
 final class DefaultSegmentSize {
   private static final long MEBI = 1L << 20;
-  private static final long PREFERRED_MIB = 128;
-
-  /**
-   * The number of segments that may fill a broker's volumes. Each needs two memory maps, and Linux
-   * allows 65,530 by default ({@code vm.max_map_count}).
-   */
-  private static final long MAX_SEGMENTS = 4096;
 
   private DefaultSegmentSize() {}
 
@@ -42,9 +32,9 @@ final class DefaultSegmentSize {
     // has its own max.message.bytes.
     long largestBatch = Math.max(
         config.longValue("message.max.bytes"), config.longValue("socket.request.max.bytes"));
-    long mibPerSegment = Quantity.of(storage.size()).mebibytes() / MAX_SEGMENTS * storage.volumes();
-    for (long mib = PREFERRED_MIB; mib * MEBI < limit; mib *= 2) {
-      if (mib >= mibPerSegment && mib * MEBI > largestBatch) {
+    long volumesMib = Quantity.of(storage.size()).mebibytes() * storage.volumes();
+    for (long mib = SegmentSize.recommendedMib(volumesMib); mib * MEBI < limit; mib *= 2) {
+      if (mib * MEBI > largestBatch) {
         Map<String, String> options = new LinkedHashMap<>(defaults);
         options.put(SEGMENT_BYTES_PROPERTY, Long.toString(mib * MEBI));
         return options;

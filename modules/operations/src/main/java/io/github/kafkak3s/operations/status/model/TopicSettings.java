@@ -29,6 +29,13 @@ public record TopicSettings(StatusContext context) {
     return settings;
   }
 
+  /** Returns a topic's own value of a setting, or else the brokers' default. */
+  public Optional<String> effectiveValue(String topic, String setting) {
+    Map<String, String> own = context.kafka().topics().configs().getOrDefault(topic, Map.of());
+    return Optional.ofNullable(own.get(setting))
+        .or(() -> inheritedValues(setting).stream().findFirst());
+  }
+
   /** Returns the brokers' defaults for a topic setting, dynamic defaults first. */
   public List<String> inheritedValues(String setting) {
     List<String> values = new ArrayList<>();

@@ -59,16 +59,16 @@ public record FullDisks(StatusContext context) {
       return Help.lines(
           otherRoom, "for a retention that frees enough, run the status goal again in a minute");
     }
-    List<RoomPlan.Cut> cuts = RoomPlan.find(disks, this::mayCut);
+    List<RoomPlan.Reduction> reductions = RoomPlan.find(disks, this::mayReduce);
     return Help.lines(
         RetentionAdvice.describeObstacle(LiveRetention.of(context, topics.get(0))),
         otherRoom,
-        cuts.isEmpty()
+        reductions.isEmpty()
             ? "a lower retention for the largest topics would not free enough"
-            : new RetentionAdvice(context).describe(cuts));
+            : new RetentionAdvice(context).describe(reductions));
   }
 
-  private boolean mayCut(String topic) {
+  private boolean mayReduce(String topic) {
     Kind kind = LiveRetention.of(context, topic).kind();
     return kind == Kind.EXPIRING || kind == Kind.COMPACTED;
   }

@@ -25,17 +25,12 @@ record LiveRetention(String topic, TopicRetention settings) {
   }
 
   static LiveRetention of(StatusContext context, String topic) {
-    Map<String, String> inherited = new HashMap<>();
+    TopicSettings settings = new TopicSettings(context);
+    Map<String, String> values = new HashMap<>();
     for (String property : TopicRetention.PROPERTIES) {
-      new TopicSettings(context)
-          .inheritedValues(property).stream()
-              .findFirst()
-              .ifPresent(value -> inherited.put(property, value));
+      settings.effectiveValue(topic, property).ifPresent(value -> values.put(property, value));
     }
-    Map<String, String> overrides =
-        context.kafka().topics().configs().getOrDefault(topic, Map.of());
-    return new LiveRetention(
-        topic, TopicRetention.KAFKA_DEFAULTS.with(inherited).with(overrides));
+    return new LiveRetention(topic, TopicRetention.KAFKA_DEFAULTS.with(values));
   }
 
   Kind kind() {

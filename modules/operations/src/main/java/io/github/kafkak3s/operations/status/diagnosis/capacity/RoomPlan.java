@@ -29,7 +29,7 @@ final class RoomPlan {
    * @param freedBytes the most that it frees on any full disk
    * @param emptiesTopic whether it deletes all current records
    */
-  record Cut(
+  record Reduction(
       String topic, RetentionLimit limit, long amount, long freedBytes, boolean emptiesTopic) {}
 
   private final List<SpaceReport> disks;
@@ -44,15 +44,15 @@ final class RoomPlan {
    *
    * @param disks the full disks
    */
-  static List<Cut> find(List<SpaceReport> disks, Predicate<String> mayCut) {
+  static List<Reduction> find(List<SpaceReport> disks, Predicate<String> mayReduce) {
     RoomPlan plan = new RoomPlan(disks);
-    List<Cut> cuts = new ArrayList<>();
-    for (String topic : largestTopicsFirst(disks).stream().filter(mayCut).toList()) {
-      Optional<Cut> partial = plan.findSizeLimit(topic, SpaceReport::advisedBytes)
+    List<Reduction> reductions = new ArrayList<>();
+    for (String topic : largestTopicsFirst(disks).stream().filter(mayReduce).toList()) {
+      Optional<Reduction> partial = plan.findSizeLimit(topic, SpaceReport::advisedBytes)
           .or(() -> plan.findSizeLimit(topic, SpaceReport::neededBytes));
-      cuts.add(partial.orElseGet(() -> plan.empty(topic)));
+      reductions.add(partial.orElseGet(() -> plan.empty(topic)));
       if (partial.isPresent() || plan.isEnough()) {
-        return cuts;
+        return reductions;
       }
     }
     return List.of();
@@ -69,14 +69,14 @@ final class RoomPlan {
   }
 
   /** Returns the largest size limit with which every disk reaches a goal. */
-  private Optional<Cut> findSizeLimit(String topic, ToLongFunction<SpaceReport> goal) {
+  private Optional<Reduction> findSizeLimit(String topic, ToLongFunction<SpaceReport> goal) {
     NavigableSet<Long> limits = new TreeSet<>();
     disks.forEach(disk -> limits.addAll(disk.freedByLimit(topic).keySet()));
     for (long limit : limits.descendingSet()) {
       ToLongFunction<SpaceReport> freed = disk -> disk.freedByLimit(topic).getOrDefault(limit, 0L);
       if (disks.stream()
           .allMatch(disk -> freedSoFar(disk) + freed.applyAsLong(disk) >= goal.applyAsLong(disk))) {
-        return Optional.of(new Cut(topic, RetentionLimit.SIZE, limit, largest(freed), false));
+        return Optional.of(new Reduction(topic, RetentionLimit.SIZE, limit, largest(freed), false));
       }
     }
     return Optional.empty();
@@ -86,7 +86,7 @@ final class RoomPlan {
    * Returns the mildest limit that deletes a partition's last segment too. That is the age of the
    * newest record. If a record is dated in the future, only a size of 0 works.
    */
-  private Cut empty(String topic) {
+  private Reduction empty(String topic) {
     emptied.add(topic);
     long bytes = largest(disk -> disk.bytesByTopic().getOrDefault(topic, 0L));
     Duration idle = disks.stream()
@@ -95,10 +95,10 @@ final class RoomPlan {
         .min(Comparator.naturalOrder())
         .orElseThrow();
     if (idle.plus(MIN_TIME).isNegative()) {
-      return new Cut(topic, RetentionLimit.SIZE, 0, bytes, true);
+      return new Reduction(topic, RetentionLimit.SIZE, 0, bytes, true);
     }
     Duration time = Duration.ofMinutes(Math.max(MIN_TIME.toMinutes(), idle.toMinutes()));
-    return new Cut(topic, RetentionLimit.TIME, time.toMillis(), bytes, true);
+    return new Reduction(topic, RetentionLimit.TIME, time.toMillis(), bytes, true);
   }
 
   private boolean isEnough() {

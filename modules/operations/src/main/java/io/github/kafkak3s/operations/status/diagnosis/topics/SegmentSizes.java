@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
+import io.github.kafkak3s.core.kafka.SegmentSize;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
@@ -28,11 +29,6 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
   private static final String SETTING = "segment.bytes";
   private static final String BROKER_SETTING = "log.segment.bytes";
   private static final long MEBI = 1L << 20;
-  private static final long PREFERRED_BYTES = 128 * MEBI;
-
-  /** The number of segments that may fill a broker's disks, because each needs memory mappings. */
-  private static final long MAX_SEGMENTS = 4096;
-
   private static final long READ_BYTES_PER_SECOND = 40_000_000;
   private static final Duration MIN_SAVING = Duration.ofMinutes(2);
   private static final int MAX_EDITS = 5;
@@ -78,11 +74,7 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
             context.committed().brokers().stream().mapToLong(SegmentSizes::declaredBytes))
         .max()
         .orElse(0);
-    long size = PREFERRED_BYTES;
-    while (size < capacity / MAX_SEGMENTS) {
-      size *= 2;
-    }
-    return size;
+    return SegmentSize.recommendedMib(capacity / MEBI) * MEBI;
   }
 
   private static long declaredBytes(KafkaNode broker) {
@@ -167,10 +159,7 @@ public record SegmentSizes(StatusContext context, DeclaredState declared) {
 
   /** Returns the value that applies to a topic; 0 if it is unknown. */
   private long number(String topic, String setting) {
-    return Optional.ofNullable(settings().overridesOf(topic).get(setting))
-        .or(() -> settings().inheritedValues(setting).stream().findFirst())
-        .map(LogDirs::parseBytes)
-        .orElse(0L);
+    return settings().effectiveValue(topic, setting).map(LogDirs::parseBytes).orElse(0L);
   }
 
   private TopicSettings settings() {
