@@ -4,8 +4,7 @@ import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.Tmpfs;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
-import io.github.kafkak3s.node.SpaceGuardWithAcls;
-import io.github.kafkak3s.node.SpaceGuardWithoutAcls;
+import io.github.kafkak3s.manifests.nodes.SpaceGuard.Authorizer;
 import io.github.kafkak3s.node.common.AgentPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,12 +74,12 @@ public final class GuardedBroker implements AutoCloseable {
     disk.mount(volume(), DISK_MEBIBYTES);
     BareNode node = node();
     cluster.formatDisk("kafka-0");
-    Class<?> authorizer =
-        access == Access.WITH_ACLS ? SpaceGuardWithAcls.class : SpaceGuardWithoutAcls.class;
+    Authorizer authorizer =
+        access == Access.WITH_ACLS ? Authorizer.WITH_ACLS : Authorizer.WITHOUT_ACLS;
     String listeners = node.options().get("advertised.listeners");
     node.configure(node.options()
         .with("advertised.listeners", listeners.replaceAll("//[^:]+", "//" + node.address()))
-        .with("authorizer.class.name", authorizer.getName())
+        .with("authorizer.class.name", authorizer.className())
         .with("allow.everyone.if.no.acl.found", "true"));
     Files.writeString(
         node.directory().resolve("format.policy"), "broker.0=" + node.address() + ":9091\n");
