@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 45847b39c929da06f839e4b3f7616bc581744f1b684c297a0c14314d8a2d5219
+    kafka-k3s/jar-sha256: fc9808b9dd7a464de464d1e2b365b530a694b376b12908da8b23fb8c2d8646b1
 binaryData:
-  node-2-45847b39c929da06.jar: BASE64
+  node-2-fc9808b9dd7a464d.jar: BASE64

@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 57d049aee5085cd7691fcf68c3541f66eaf3e31e1425c53b8a9a360d52598bbe
+    kafka-k3s/jar-sha256: 6ef67d97c65ee58348c9faaea6ac111fa311ab03c63e9b82480a80b672535483
     kafka-k3s/program-version: "11"
 binaryData:
   node.jar: BASE64
