@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: fc9808b9dd7a464de464d1e2b365b530a694b376b12908da8b23fb8c2d8646b1
+    kafka-k3s/jar-sha256: dc8b1e4edd1fa39629447482988feb86e1d8a076185e4add6d45d965c538854b
 binaryData:
-  node-2-fc9808b9dd7a464d.jar: BASE64
+  node-2-dc8b1e4edd1fa396.jar: BASE64

@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 6ef67d97c65ee58348c9faaea6ac111fa311ab03c63e9b82480a80b672535483
+    kafka-k3s/jar-sha256: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
     kafka-k3s/program-version: "11"
 binaryData:
   node.jar: BASE64

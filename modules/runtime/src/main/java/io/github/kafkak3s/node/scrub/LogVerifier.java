@@ -5,6 +5,7 @@ import io.github.kafkak3s.node.scrub.Damage.Kind;
 import io.github.kafkak3s.program.segments.DamagedSegmentException;
 import io.github.kafkak3s.program.segments.SegmentReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.NavigableMap;
@@ -82,7 +83,11 @@ final class LogVerifier {
         }
         reached = batch.nextOffset();
         newest = Math.max(newest, TimeIndex.timestampOf(batch));
-        speed.afterReading(batch.size());
+        boolean hasPaused = speed.afterReading(batch.size());
+        if (hasPaused && Files.notExists(segments.get(base))) {
+          // A deleted segment takes disk space for as long as it is open.
+          return Optional.empty();
+        }
       }
       if (reached < end && gaps.isDamage(reached, end)) {
         return Optional.of(new Damage(Kind.GAP, reached));

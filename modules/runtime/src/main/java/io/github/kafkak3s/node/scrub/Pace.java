@@ -19,11 +19,14 @@ final class Pace {
     return new Pace(Long.MAX_VALUE);
   }
 
-  void afterReading(int count) throws InterruptedException {
+  /** Pauses if enough bytes have been read, and returns whether it has paused. */
+  boolean afterReading(int count) throws InterruptedException {
     bytes += count;
     if (bytes >= bytesPerSecond / PAUSES_PER_SECOND) {
       Thread.sleep(bytes * 1_000 / bytesPerSecond);
       bytes = 0;
+      return true;
     }
+    return false;
   }
 }

@@ -121,6 +121,24 @@ class LogVerifierTest {
   }
 
   @Test
+  void stopsReadingSegmentOnceRetentionDeletesIt() throws Exception {
+    Path segment = log.file(6, ".log");
+    for (long offset : List.of(8L, 10L, 12L)) {
+      Files.write(segment, SampleLog.batch(offset, 1 << 18), StandardOpenOption.APPEND);
+    }
+    List<Long> gaps = new ArrayList<>();
+    LogVerifier.Gaps deleteAtGap = (from, to) -> {
+      gaps.add(from);
+      assertTrue(segment.toFile().delete());
+      return false;
+    };
+    LogVerifier verifier = new LogVerifier(log.directory(), 13, deleteAtGap, new Pace(1 << 20));
+
+    assertEquals(Optional.empty(), verifier.findDamage(6, offset -> {}));
+    assertEquals(List.of(9L), gaps);
+  }
+
+  @Test
   void damageSurvivesRestartButNotItsSegment() throws IOException {
     new DamagedReplicas().put(log.directory(), Damage.parse("BATCH 1"));
     DamagedReplicas restarted = new DamagedReplicas();
