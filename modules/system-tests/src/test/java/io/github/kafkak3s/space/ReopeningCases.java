@@ -149,7 +149,8 @@ final class ReopeningCases {
             .mapToObj(number -> name + ":" + number)
             .toList());
     Path log = input.resolveSibling(name + ".log");
-    String command = "kcat -P -K: -b " + broker.bootstrapServer() + " -t " + TOPIC
+    // Without -E, kcat exits when its only connection closes, although librdkafka reconnects.
+    String command = "kcat -E -P -K: -b " + broker.bootstrapServer() + " -t " + TOPIC
         + " -X enable.idempotence=true -X batch.num.messages=1 -X linger.ms=0 -X " + setting;
     Process kcat = new ProcessBuilder(command.split(" "))
         .redirectInput(input.toFile())

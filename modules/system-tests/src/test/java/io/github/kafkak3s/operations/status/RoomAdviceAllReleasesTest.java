@@ -34,7 +34,7 @@ class RoomAdviceAllReleasesTest {
 
   @Reproduces({})
   void freesOldestSegments(String release) throws Exception {
-    fillAndFollowAdvice(release, Map.of("segment.bytes", SMALL_SEGMENTS), "the oldest records");
+    fillAndFollowAdvice(release, Map.of("segment.bytes", SMALL_SEGMENTS), "oldest records of big");
   }
 
   @Reproduces({})
