@@ -155,11 +155,13 @@ final class StepRunner {
    * advised options of the goal generate.
    */
   private String[] editAsAdvised() {
-    String problem = assertDoesNotThrow(observer::firstProblem);
-    System.out.println(problem.indent(2));
-    site.project()
-        .write("kafka.yaml", AdvisedEdits.apply(problem, site.project().read("kafka.yaml")));
-    return AdvisedEdits.optionsOfGenerate(problem);
+    return Wait.forResult("status advises an edit", () -> {
+      String problem = assertDoesNotThrow(observer::firstProblem);
+      System.out.println(problem.indent(2));
+      site.project()
+          .write("kafka.yaml", AdvisedEdits.apply(problem, site.project().read("kafka.yaml")));
+      return AdvisedEdits.optionsOfGenerate(problem);
+    });
   }
 
   private void startLoad(String[] topicRateAndSize) {

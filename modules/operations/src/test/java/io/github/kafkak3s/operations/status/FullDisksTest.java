@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FullDisksTest {
   private static final String DECLARED = "orders.placed";
   private static final String FULL =
-      "space.rejecting=1 space.free=1000M space.neededBytes=150M space.advisedBytes=550M ";
+      "space.rejecting=1 space.free=1000M space.neededBytes=150M space.advisedBytes=550M"
+          + " space.deletingBytes=0 ";
 
   private static final String TOPIC =
       "Topic: %1$s\\tTopicId: x\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: %2$s\\n"
@@ -113,6 +114,37 @@ class FullDisksTest {
     String help = help(FULL + segments("clicks") + entry, Map.of("clicks", config));
     assertContainsAll(help, "wait, because");
     assertFalse(help.contains("permanently delete"), help);
+  }
+
+  @Test
+  void advisesNoDeletionUntilEveryBrokerHasCountedItsDeletedSegments() throws Exception {
+    String report = FULL + segments(DECLARED);
+    String early = report.replace("space.deletingBytes=0 ", "");
+    String help = firstProblem(early, report, Map.of(DECLARED, "")).help();
+    assertContainsAll(help, "again in a minute");
+    assertFalse(help.contains("permanently delete"), help);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6, '', it is unknown whether clients can write",
+    "50, '', clients can write",
+    "6, space.rejecting=0, clients can write",
+    "6, space.rejecting=1, clients cannot write"
+  })
+  void claimsThatWritesWorkOnFullDiskOnlyIfBrokerReportsIt(
+      int freeGib, String report, String verdict) throws Exception {
+    String state = """
+        state: full
+        usage: {kafka-0: '%s'}
+        inspect:
+          quorum: {leader: 0, voters: [0, 1, 2]}
+          logDirs: [{broker: 1, disks: [{totalBytes: %s, usableBytes: %s, replicas: {}}]}]
+        """.formatted(report, 100L << 30, (long) freeGib << 30);
+    String messages = new SimulatedKubernetes(
+            SimulatedStates.loadCommittedManifests("topics"), YamlNodes.parse(state))
+        .statusMessages();
+    assertContainsAll(messages, ": " + verdict);
   }
 
   private static String help(String report, Map<String, String> configs) throws Exception {

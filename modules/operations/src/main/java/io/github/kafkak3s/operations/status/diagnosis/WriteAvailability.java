@@ -84,6 +84,12 @@ public record WriteAvailability(boolean isOutage, String text) {
     if (!context.brokenLinks().isEmpty()) {
       return SOME_LINKS_BROKEN;
     }
+    if (new FullDisks(context).mayRejectWrites()) {
+      return new WriteAvailability(
+          false,
+          UNKNOWN
+              + " (a disk is almost full, and no broker has reported whether it rejects writes)");
+    }
     String speed = new DiskBottlenecks(context).diagnose().isPresent() ? ", but slowly" : "";
     return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE + speed));
   }

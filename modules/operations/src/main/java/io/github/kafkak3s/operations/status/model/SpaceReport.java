@@ -43,6 +43,11 @@ public record SpaceReport(Map<String, Long> values) {
     return get("advisedBytes");
   }
 
+  /** Returns whether the agent has measured the segments since the disk became full. */
+  public boolean hasMeasuredSegments() {
+    return values.containsKey("deletingBytes");
+  }
+
   /** Returns the size of the segments that Kafka has deleted, but whose files still exist. */
   public long deletingBytes() {
     return get("deletingBytes");

@@ -185,7 +185,7 @@ public final class CapacityProblems {
     problems.add(problem.withPods(List.of(pod)));
   }
 
-  private static boolean isNear(long used, long limit) {
+  static boolean isNear(long used, long limit) {
     return used > 0 && 100.0 * used / limit >= WARNING_PERCENT;
   }
 

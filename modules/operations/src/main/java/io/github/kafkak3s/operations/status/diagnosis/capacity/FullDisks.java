@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
+import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.LiveRetention.Kind;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.SpaceReport;
@@ -17,6 +18,16 @@ public record FullDisks(StatusContext context) {
 
   public List<PodState> podsThatRejectWrites() {
     return context.kafkaPods(pod -> pod.isServing() && spaceOf(pod).rejectsWrites());
+  }
+
+  /** Returns whether a guarded disk is almost full, but no broker's space guard has reported. */
+  public boolean mayRejectWrites() {
+    List<PodState> guarded = context.kafkaPods(pod -> pod.isServing()
+        && context.committed().node(pod.name()).filter(SpaceGuard::isActiveOn).isPresent());
+    return guarded.stream().noneMatch(pod -> spaceOf(pod).isGuarded())
+        && guarded.stream()
+            .flatMap(pod -> context.usage(pod.name()).disk().stream())
+            .anyMatch(disk -> CapacityProblems.isNear(disk.used(), disk.total()));
   }
 
   public Optional<Problem> diagnoseRejectedWrites() {
@@ -55,7 +66,8 @@ public record FullDisks(StatusContext context) {
         + NameLists.joinNames(full.stream().map(PodState::nodeName).distinct().toList())
         + ", or enlarge the disks";
     List<String> topics = RoomPlan.largestTopicsFirst(disks);
-    if (!context.kafka().topics().isComplete() || topics.isEmpty()) {
+    boolean isMeasured = disks.stream().allMatch(SpaceReport::hasMeasuredSegments);
+    if (!isMeasured || !context.kafka().topics().isComplete() || topics.isEmpty()) {
       return Help.lines(
           otherRoom, "for a retention that frees enough, run the status goal again in a minute");
     }
