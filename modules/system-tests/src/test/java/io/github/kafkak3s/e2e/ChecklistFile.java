@@ -13,6 +13,12 @@ import java.util.Set;
  * @param storageNamespace the namespace of the S3 server for backups
  */
 record ChecklistFile(String namespace, String clientNamespace, String storageNamespace) {
+  private static final String BROKER_RESOURCES = """
+      resources:
+        requests: {cpu: 1, memory: 2Gi}
+        limits: {memory: 2Gi}
+      """;
+
   private static final String CONTROLLER_POOL = """
       controllers:
         roles: [controller]
@@ -77,6 +83,7 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
       // The workload creates that topic.
       case TWO_REPLICAS -> file;
       case DEFAULT_JIT -> replace(file, "\"-XX:TieredStopAtLevel=1\", ", "");
+      case DEFAULT_RESOURCES -> replace(file, BROKER_RESOURCES.indent(6), "");
       case SHARED_DISK ->
         replace(
             replace(file, "path: /mnt/kafka", "path: /mnt/shared"),

@@ -18,6 +18,8 @@ public enum Variant {
   TWO_REPLICAS,
   /** The brokers have the optimizing JIT compiler, without which TLS is too slow for a load. */
   DEFAULT_JIT,
+  /** The brokers have the default resources, with half the memory. */
+  DEFAULT_RESOURCES,
   /** The volumes share the kubelet's file system, and Kafka applies retention within seconds. */
   SHARED_DISK;
 
