@@ -44,7 +44,7 @@ class ScheduleTest {
   @Test
   void benchmarkIsValidSchedule() throws IOException {
     assertEquals(
-        Set.of(Variant.DEFAULT_JIT),
+        Set.of(Variant.DEFAULT_JIT, Variant.DEFAULT_RESOURCES),
         Schedule.load("tools/bench/data-volume.txt").variants());
   }
 
