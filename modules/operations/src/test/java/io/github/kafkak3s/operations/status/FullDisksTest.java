@@ -141,10 +141,58 @@ class FullDisksTest {
           quorum: {leader: 0, voters: [0, 1, 2]}
           logDirs: [{broker: 1, disks: [{totalBytes: %s, usableBytes: %s, replicas: {}}]}]
         """.formatted(report, 100L << 30, (long) freeGib << 30);
-    String messages = new SimulatedKubernetes(
+    assertContainsAll(statusMessages(state), ": " + verdict);
+  }
+
+  @Test
+  void refusedClientsComeBeforeUnknownStateOfSpaceGuard() throws Exception {
+    assertContainsAll(statusMessages("""
+        state: full
+        log: |
+          [2026-12-20 18:44:10,441] INFO Rejected connection from /10.42.1.5, address already has the configured maximum of 1000 connections.
+        inspect:
+          quorum: {leader: 0, voters: [0, 1, 2]}
+          logDirs: [{broker: 1, disks: [{totalBytes: 1000, usableBytes: 60, replicas: {}}]}]
+        """), ": some clients cannot connect", "disk is almost full");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'a-0: 5M', false",
+    "'a-0: 20M, b-0: 20M', false",
+    "'a-0: 40M, b-0: 40M', true",
+    "'a-0: 800M', true",
+    "'', true"
+  })
+  void suggestsLowerRetentionUnlessOtherFilesFillDisk(String replicas, boolean isSuggested)
+      throws Exception {
+    String messages = statusMessages(toBytes("""
+        state: full
+        inspect:
+          quorum: {leader: 0, voters: [0, 1, 2]}
+          logDirs: [{broker: 1, disks: [{totalBytes: 1000M, usableBytes: 100M, replicas: {%s}}]}]
+        """.formatted(replicas)));
+    assertEquals(isSuggested, messages.contains("lower the retention"), messages);
+    assertEquals(!isSuggested, messages.contains("outside Kafka's log directory"), messages);
+  }
+
+  @Test
+  void namesStartingBrokerThatCannotApplyRetentionYet() throws Exception {
+    String messages = statusMessages(toBytes(
+        """
+        state: full
+        at: [kafka-2]
+        kafka: {state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+        usage: {kafka-0: '%1$s', kafka-1: '%1$s', kafka-2: '%2$s'}
+        """.formatted(FULL + segments(DECLARED), FULL.replace("space.deletingBytes=0 ", ""))));
+    assertContainsAll(messages, "once Kafka has started in kafka-2");
+    assertFalse(messages.contains("permanently delete"), messages);
+  }
+
+  private static String statusMessages(String state) throws Exception {
+    return new SimulatedKubernetes(
             SimulatedStates.loadCommittedManifests("topics"), YamlNodes.parse(state))
         .statusMessages();
-    assertContainsAll(messages, ": " + verdict);
   }
 
   private static String help(String report, Map<String, String> configs) throws Exception {

@@ -84,6 +84,11 @@ public record WriteAvailability(boolean isOutage, String text) {
     if (!context.brokenLinks().isEmpty()) {
       return SOME_LINKS_BROKEN;
     }
+    return findRejectedClients(context).orElseGet(() -> inferFromDisks(context));
+  }
+
+  /** Used when all partitions are writable, and Kafka is not known to reject any client. */
+  private static WriteAvailability inferFromDisks(StatusContext context) {
     if (new FullDisks(context).mayRejectWrites()) {
       return new WriteAvailability(
           false,
@@ -91,7 +96,7 @@ public record WriteAvailability(boolean isOutage, String text) {
               + " (a disk is almost full, and no broker has reported whether it rejects writes)");
     }
     String speed = new DiskBottlenecks(context).diagnose().isPresent() ? ", but slowly" : "";
-    return findRejectedClients(context).orElse(new WriteAvailability(false, CAN_WRITE + speed));
+    return new WriteAvailability(false, CAN_WRITE + speed);
   }
 
   /** Such a follower stays in the ISR, because its small fetch requests still arrive. */

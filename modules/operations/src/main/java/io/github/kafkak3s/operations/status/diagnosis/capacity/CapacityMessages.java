@@ -99,6 +99,17 @@ final class CapacityMessages {
     return diskAlmostFull().withHelp(obstacle, SHARED_DISK);
   }
 
+  /**
+   * Returns the warning for a disk that would be almost full even without the broker's replicas.
+   */
+  static Problem diskAlmostFullOfOtherFiles() {
+    return diskAlmostFull()
+        .withHelp(
+            "free space outside Kafka's log directory, or enlarge the disk (docs/full-disks.md)",
+            "a lower retention would not free enough, because the broker's topics use little of the disk",
+            SHARED_DISK);
+  }
+
   static Problem nearConnectionLimit(String property) {
     return Problem.warning("Kafka's connections are at or near the limit " + property)
         .withEffect("will accept no new connections at the limit")

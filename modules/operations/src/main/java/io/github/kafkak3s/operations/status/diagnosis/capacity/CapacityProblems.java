@@ -160,13 +160,7 @@ public final class CapacityProblems {
           .nodeId(pod)
           .map(context.kafka().logDirs()::bytesByTopic)
           .orElse(Map.of());
-      String obstacle = largest(topics)
-          .map(topic -> RetentionAdvice.describeObstacle(LiveRetention.of(context, topic.getKey())))
-          .findFirst()
-          .orElse("");
-      Problem problem = obstacle.isEmpty()
-          ? CapacityMessages.diskAlmostFull()
-          : CapacityMessages.diskAlmostFullOfKeptRecords(obstacle);
+      Problem problem = describeAlmostFullDisk(disk, topics);
       if (guard.isGuarded()) {
         problem = problem.withEffect(
             "will reject writes if the replicas keep growing, or stop if only this disk fills");
@@ -179,6 +173,21 @@ public final class CapacityProblems {
                   .map(topic -> "its largest topic is %s, with %s"
                       .formatted(topic.getKey(), Sizes.format(topic.getValue())))));
     }
+  }
+
+  private Problem describeAlmostFullDisk(NodeUsage.Space disk, Map<String, Long> bytesByTopic) {
+    long replicaBytes =
+        bytesByTopic.values().stream().mapToLong(Long::longValue).sum();
+    if (!bytesByTopic.isEmpty() && isNear(disk.used() - replicaBytes, disk.total())) {
+      return CapacityMessages.diskAlmostFullOfOtherFiles();
+    }
+    String obstacle = largest(bytesByTopic)
+        .map(topic -> RetentionAdvice.describeObstacle(LiveRetention.of(context, topic.getKey())))
+        .findFirst()
+        .orElse("");
+    return obstacle.isEmpty()
+        ? CapacityMessages.diskAlmostFull()
+        : CapacityMessages.diskAlmostFullOfKeptRecords(obstacle);
   }
 
   private void add(String pod, Problem problem) {

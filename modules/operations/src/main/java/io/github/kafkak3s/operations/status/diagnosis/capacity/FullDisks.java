@@ -65,6 +65,15 @@ public record FullDisks(StatusContext context) {
     String otherRoom = "to keep all records, free that space in another way on "
         + NameLists.joinNames(full.stream().map(PodState::nodeName).distinct().toList())
         + ", or enlarge the disks";
+    List<PodState> starting = full.stream()
+        .filter(pod -> !pod.isServing() && !spaceOf(pod).hasMeasuredSegments())
+        .toList();
+    if (!starting.isEmpty()) {
+      return Help.lines(
+          otherRoom,
+          "retention frees space only on running brokers. For a retention that frees enough, run the status goal again once Kafka has started in "
+              + NameLists.joinNames(PodState.names(starting)));
+    }
     List<String> topics = RoomPlan.largestTopicsFirst(disks);
     boolean isMeasured = disks.stream().allMatch(SpaceReport::hasMeasuredSegments);
     if (!isMeasured || !context.kafka().topics().isComplete() || topics.isEmpty()) {
