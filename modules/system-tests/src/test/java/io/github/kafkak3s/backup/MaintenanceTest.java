@@ -66,9 +66,15 @@ class MaintenanceTest {
         List.of("history=lost"),
         now.minus(Duration.ofDays(2)),
         Optional.empty(),
-        List.of(data));
+        List.of(data),
+        file -> {});
     restic.backup(
-        "kafka-0", List.of("history=own", "continues=lost"), now, Optional.empty(), List.of(data));
+        "kafka-0",
+        List.of("history=own", "continues=lost"),
+        now,
+        Optional.empty(),
+        List.of(data),
+        file -> {});
     assertContains("Part 1 of 2", maintenance.verify());
     restic.saveMarker("restored=removed");
     assertContains("Part 2 of 2", maintenance.verify());
@@ -113,7 +119,12 @@ class MaintenanceTest {
   void repeatsFailedDownloadWithLock() throws Exception {
     Path data = Files.writeString(directory.resolve("data"), "records");
     restic.backup(
-        "kafka-0", List.of("history=own"), Instant.now(), Optional.empty(), List.of(data));
+        "kafka-0",
+        List.of("history=own"),
+        Instant.now(),
+        Optional.empty(),
+        List.of(data),
+        file -> {});
     // A download without a lock fails, as it can while another process prunes.
     Path script = Path.of(settings.resticExecutable());
     Files.writeString(

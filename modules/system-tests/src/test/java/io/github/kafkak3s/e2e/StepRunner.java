@@ -1,6 +1,7 @@
 package io.github.kafkak3s.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -184,10 +185,20 @@ final class StepRunner {
       }
     }
     assertFalse(jobs.isEmpty(), "The cluster has no backups");
-    for (String job : jobs) {
-      Wait.until(job + " has ended", () -> conditionsOf(job).matches(".*(Complete|Failed).*"));
-      assertTrue(conditionsOf(job).contains("Complete"), job + " has failed");
-    }
+    // Poll all Jobs together, because Kubernetes deletes each one a minute after it has ended.
+    Wait.until("the backups have ended", () -> {
+      for (String job : List.copyOf(jobs)) {
+        String conditions = conditionsOf(job);
+        if (conditions.contains("Failed")) {
+          return true;
+        }
+        if (conditions.contains("Complete")) {
+          jobs.remove(job);
+        }
+      }
+      return jobs.isEmpty();
+    });
+    assertEquals(List.of(), jobs, "A backup has failed");
   }
 
   private String conditionsOf(String job) {

@@ -19,7 +19,6 @@ import io.github.kafkak3s.program.ledger.RestoredTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,10 +37,9 @@ import org.apache.kafka.common.KafkaException;
  * the caller must remove afterwards.
  */
 public final class Backup {
-  private static final String UPLOAD_KEY_PREFIX = "v1/upload/";
-
-  /** How long other brokers wait for this broker's upload, which may have been killed. */
-  private static final Duration UPLOAD_TURN = Duration.ofMinutes(5);
+  private interface LedgerAction {
+    void run() throws BackupException, ExecutionException, InterruptedException;
+  }
 
   private final Admin admin;
   private final Settings settings;
@@ -74,12 +72,12 @@ public final class Backup {
     String historyId = History.idOf(admin);
     PropertyTree previous = PropertyTree.read(stateFile);
     String repository = openOwnRepository(historyId, previous);
-    String turn = UPLOAD_KEY_PREFIX + broker;
-    tryWrite(Map.of(turn, Instant.now().plus(UPLOAD_TURN).toString()));
-    try {
-      captureAndUpload(historyId, repository, previous);
+    UploadTurn turn = new UploadTurn(ledger, broker, Instant::now);
+    try (turn) {
+      ifLedgerAvailable(() -> turn.acquire(UploadTurn.RENEWAL_INTERVAL, report));
+      captureAndUpload(historyId, repository, previous, turn);
     } finally {
-      tryWrite(Collections.singletonMap(turn, null));
+      ifLedgerAvailable(turn::release);
     }
   }
 
@@ -114,7 +112,8 @@ public final class Backup {
     return repository;
   }
 
-  private void captureAndUpload(String historyId, String repository, PropertyTree previous)
+  private void captureAndUpload(
+      String historyId, String repository, PropertyTree previous, UploadTurn turn)
       throws IOException, ExecutionException, InterruptedException {
     // Read the restores first, so that the snapshot has the topics of each restore that it names.
     RestoreProgress progress = new RestoreProgress(ledger, settings);
@@ -133,10 +132,16 @@ public final class Backup {
       Path file = Files.createDirectories(disk.linksDirectory()).resolve(Manifest.FILE);
       Files.writeString(file, manifest.toPropertiesText());
     }
-    List<String> damage = SegmentVerifier.findDamage(
-        manifest, disks.get(0).workDirectory().resolve("verified.properties"));
-    awaitTurn();
-    upload(historyId, labels, capture.time());
+    Path verifiedFile = disks.get(0).workDirectory().resolve("verified.properties");
+    // The first upload to a repository reads every segment.
+    boolean isFirstUpload = !previous.getString("repository").equals(repository);
+    SegmentVerifier verifier = new SegmentVerifier(
+        manifest, isFirstUpload ? new PropertyTree() : PropertyTree.read(verifiedFile));
+    turn.allowTimeFor(verifier.pendingBytes());
+    ifLedgerAvailable(() -> awaitTurn(turn));
+    report.markRunning("Uploading the backup of " + broker + ".");
+    upload(historyId, labels, capture.time(), verifier);
+    List<String> damage = verifier.finish(verifiedFile);
 
     PropertyTree state = new PropertyTree();
     state.put("history", historyId);
@@ -174,32 +179,18 @@ public final class Backup {
     return continuity;
   }
 
-  /**
-   * Waits for the uploads of the brokers whose names sort first. restic deduplicates only against
-   * finished uploads, so simultaneous uploads would store every replica.
-   */
-  private void awaitTurn() throws InterruptedException {
-    Instant deadline = Instant.now().plus(UPLOAD_TURN);
-    try {
-      while (isLedgerAvailable && Instant.now().isBefore(deadline)) {
-        ledger.refresh(admin);
-        Optional<String> first = ledger.entriesBelow(UPLOAD_KEY_PREFIX).entrySet().stream()
-            .filter(turn -> turn.getKey().compareTo(broker) < 0)
-            .filter(turn -> Instant.parse(turn.getValue()).isAfter(Instant.now()))
-            .map(Map.Entry::getKey)
-            .findFirst();
-        if (first.isEmpty()) {
-          return;
-        }
-        report.markRunning("Waiting for the upload of " + first.get() + ".");
-        Thread.sleep(2 * Requests.POLL_MILLIS);
-      }
-    } catch (ExecutionException | KafkaException e) {
-      reportUnavailableLedger(e);
+  private void awaitTurn(UploadTurn turn)
+      throws BackupException, ExecutionException, InterruptedException {
+    Optional<String> ahead = turn.findBrokerAhead(admin);
+    while (ahead.isPresent()) {
+      report.markRunning("Waiting for the upload of " + ahead.get() + ".");
+      Disk.requireRoomForBackup(disks);
+      Thread.sleep(2 * Requests.POLL_MILLIS);
+      ahead = turn.findBrokerAhead(admin);
     }
   }
 
-  private void upload(String historyId, List<String> labels, Instant time)
+  private void upload(String historyId, List<String> labels, Instant time, SegmentVerifier verifier)
       throws IOException, InterruptedException {
     List<Snapshot> snapshots = Snapshot.withTag(restic.listSnapshots(), settings.clusterTag());
     List<Instant> points = new ArrayList<>();
@@ -212,7 +203,8 @@ public final class Backup {
           + " one of them another backup.repository.");
     }
     List<Path> links = disks.stream().map(Disk::linksDirectory).collect(Collectors.toList());
-    report.log(restic.backup(broker, labels, time, parent, links));
+    // Verify each segment while it is still in the page cache, so that the disk reads it only once.
+    report.log(restic.backup(broker, labels, time, parent, links, verifier::verify));
     points.add(Snapshot.restorePointOf(time));
     points.sort(Collections.reverseOrder());
     report.setRestorePoints(points);
@@ -222,17 +214,17 @@ public final class Backup {
    * Records the backed-up topics in the ledger topic, so that the provisioner does not recreate
    * them as empty topics if they disappear.
    */
-  private void recordTopics(Manifest manifest) throws InterruptedException {
+  private void recordTopics(Manifest manifest) throws BackupException, InterruptedException {
     String expiry = Instant.now().plus(settings.retention()).toString();
     Map<String, String> entries = new HashMap<>();
     manifest.topicNames().forEach(topic -> entries.put(BackupLedger.topicKey(topic), expiry));
-    tryWrite(entries);
+    ifLedgerAvailable(() -> ledger.write(entries));
   }
 
-  private void tryWrite(Map<String, String> entries) throws InterruptedException {
+  private void ifLedgerAvailable(LedgerAction action) throws BackupException, InterruptedException {
     try {
       if (isLedgerAvailable) {
-        ledger.write(entries);
+        action.run();
       }
     } catch (ExecutionException | KafkaException e) {
       reportUnavailableLedger(e);

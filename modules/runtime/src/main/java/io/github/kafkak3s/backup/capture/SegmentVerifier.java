@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,17 +20,30 @@ import java.util.Optional;
  * end has changed, or if it was damaged.
  */
 final class SegmentVerifier {
-  private SegmentVerifier() {}
+  private static final class Segment {
+    final String topic;
+    final String key;
+    final String extent;
+    final long endOffset;
+
+    Segment(String topic, String key, String extent, long endOffset) {
+      this.topic = topic;
+      this.key = key;
+      this.extent = extent;
+      this.endOffset = endOffset;
+    }
+  }
+
+  private final Map<Path, Segment> pending = new LinkedHashMap<>();
+  private final PropertyTree verified = new PropertyTree();
+  private final List<String> damage = new ArrayList<>();
 
   /**
-   * Returns a description of each damaged segment.
+   * Finds the segments to verify.
    *
-   * @param file the file that lists the segments that earlier backups have verified
+   * @param before the segments that earlier backups have verified
    */
-  static List<String> findDamage(Manifest manifest, Path file) throws IOException {
-    PropertyTree before = PropertyTree.read(file);
-    PropertyTree verified = new PropertyTree();
-    List<String> damage = new ArrayList<>();
+  SegmentVerifier(Manifest manifest, PropertyTree before) throws IOException {
     for (String name : manifest.topicNames()) {
       Manifest.Topic topic = manifest.topic(name).orElseThrow();
       for (int number = 0; number < topic.partitionCount(); number++) {
@@ -42,18 +58,46 @@ final class SegmentVerifier {
           boolean isActive = segment.equals(segments.get(segments.size() - 1));
           String extent = Files.size(segment) + " "
               + Files.getLastModifiedTime(segment).toMillis() + (isActive ? " " + end : "");
-          try {
-            if (!before.getString(key).equals(extent)) {
-              readAllBatches(segment, end);
-            }
+          if (before.getString(key).equals(extent)) {
             verified.put(key, extent);
-          } catch (BackupException e) {
-            damage.add("Topic " + name + ": " + e.getMessage());
+          } else {
+            pending.put(segment, new Segment(name, key, extent, end));
           }
         }
       }
     }
-    verified.write(file);
+  }
+
+  /** Returns the size of the segments that are not verified yet. */
+  long pendingBytes() {
+    return pending.keySet().stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  /** Verifies a file now, if it is a segment that needs verification. */
+  void verify(Path file) throws IOException {
+    Segment segment = pending.remove(file);
+    if (segment == null) {
+      return;
+    }
+    try {
+      readAllBatches(file, segment.endOffset);
+      verified.put(segment.key, segment.extent);
+    } catch (BackupException e) {
+      damage.add("Topic " + segment.topic + ": " + e.getMessage());
+    }
+  }
+
+  /**
+   * Verifies the remaining segments, and returns a description of each damaged segment.
+   *
+   * @param list the file in which to list the intact segments for the next backup
+   */
+  List<String> finish(Path list) throws IOException {
+    for (Path file : List.copyOf(pending.keySet())) {
+      verify(file);
+    }
+    verified.write(list);
+    Collections.sort(damage);
     return damage;
   }
 

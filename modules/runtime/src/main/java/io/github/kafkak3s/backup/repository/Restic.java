@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Runs restic, which takes its password and the storage credentials from the environment. */
 public final class Restic {
@@ -47,6 +50,9 @@ public final class Restic {
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** Parses the verbose output. With {@code --json}, restic's errors would be JSON too. */
+  private static final Pattern SAVED_FILE = Pattern.compile("(?:new|modified) +(/.*), saved in .*");
+
   private static final int MAX_ERROR_LINES = 3;
   private static final int MAX_IDS_PER_COMMAND = 1_000;
 
@@ -56,6 +62,11 @@ public final class Restic {
     SpaceCheck NONE = () -> {};
 
     void run() throws BackupException;
+  }
+
+  /** Receives the progress of a command while restic runs. */
+  public interface Listener<T> {
+    void accept(T progress) throws IOException;
   }
 
   private final Settings settings;
@@ -111,25 +122,41 @@ public final class Restic {
    * @param labels the tags besides the cluster's tag, as {@code name=value}
    * @param parent the snapshot whose unchanged files are not read again. restic would choose it by
    *     host name and path, which the clusters in a shared repository have in common.
+   * @param onSaved receives the paths that restic has just read. This is only a hint: the last
+   *     paths may be missing, and another version of restic may report none.
    */
   public String backup(
       String broker,
       List<String> labels,
       Instant time,
       Optional<Snapshot> parent,
-      List<Path> directories)
+      List<Path> directories,
+      Listener<Path> onSaved)
       throws IOException, InterruptedException {
     // Ignore the ctime, because creating a hard link changes it, which would make restic read every
     // file again.
     List<String> arguments = new ArrayList<>(List.of(
         "backup",
         "--ignore-ctime",
+        "--verbose=2",
         "--host=" + broker,
         "--tag=" + settings.clusterTag() + "," + String.join(",", labels),
         "--time=" + TIME_FORMAT.format(time),
         parent.map(each -> "--parent=" + each.id()).orElse("--force")));
     directories.forEach(directory -> arguments.add(directory.toString()));
-    return executeWithLock(arguments).requireSuccess();
+    Result result = executeWithLock(arguments, line -> {
+      Matcher saved = SAVED_FILE.matcher(line);
+      if (saved.matches()) {
+        spaceCheck.run();
+        onSaved.accept(Path.of(saved.group(1)));
+      }
+    });
+    // Leave out the line for each file.
+    return result
+        .requireSuccess()
+        .lines()
+        .filter(line -> !line.contains("/"))
+        .collect(Collectors.joining("\n"));
   }
 
   /** Saves a {@link Snapshot#markers marker} with labels, which are separated by commas. */
@@ -237,8 +264,13 @@ public final class Restic {
   }
 
   private Result executeWithLock(List<String> arguments) throws IOException, InterruptedException {
+    return executeWithLock(arguments, line -> {});
+  }
+
+  private Result executeWithLock(List<String> arguments, Listener<String> onOutput)
+      throws IOException, InterruptedException {
     Instant deadline = Instant.now().plus(lockTimeout);
-    Result result = execute(arguments, NO_TIMEOUT);
+    Result result = execute(arguments, NO_TIMEOUT, onOutput);
     List<String> waiting = new ArrayList<>(arguments);
     waiting.add("--retry-lock=" + Math.min(60, lockTimeout.toSeconds()) + "s");
     while (result.exitCode == EXIT_LOCKED) {
@@ -246,7 +278,7 @@ public final class Restic {
       // "restic unlock" removes only stale locks. Repeat it, because the lock of a process that was
       // killed on another host becomes stale only with time.
       run(List.of("unlock"));
-      result = execute(waiting, NO_TIMEOUT);
+      result = execute(waiting, NO_TIMEOUT, onOutput);
       if (result.exitCode == EXIT_LOCKED && Instant.now().isAfter(deadline)) {
         throw new RepositoryException(
             FailureKind.LOCKED,
@@ -264,6 +296,11 @@ public final class Restic {
 
   private Result execute(List<String> arguments, Duration timeout)
       throws IOException, InterruptedException {
+    return execute(arguments, timeout, line -> {});
+  }
+
+  private Result execute(List<String> arguments, Duration timeout, Listener<String> onOutput)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(arguments);
     command.addAll(0, List.of(settings.resticExecutable(), "--repo", settings.repository()));
     Path output = Files.createTempFile("restic", ".out");
@@ -275,8 +312,12 @@ public final class Restic {
     try {
       process.getOutputStream().close();
       Instant deadline = Instant.now().plus(timeout);
+      GrowingFile progress = new GrowingFile(output);
       while (!process.waitFor(200, TimeUnit.MILLISECONDS)) {
         spaceCheck.run();
+        for (String line : progress.readNewLines()) {
+          onOutput.accept(line);
+        }
         if (Instant.now().isAfter(deadline)) {
           throw new RepositoryException(
               FailureKind.REPOSITORY, unreachableRepositoryMessage() + readLastLines(errors));
