@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=2c453c94f3
+            - orders=af9c345365
           resources:
             requests:
               cpu: 20m

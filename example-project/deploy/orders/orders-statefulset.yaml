@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 2c453c94f3
-    kafka-k3s/defaults: "14"
+    kafka-k3s/rollout: af9c345365
+    kafka-k3s/defaults: "15"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
@@ -43,6 +43,7 @@ spec:
         kafka-k3s/controller: "true"
       annotations:
         kafka-k3s/config-sha256: e6fad759a6496e2b1bc2745f1bf6f463b0083cf3bfa12a10f71915fec2bf4c7a
+        kafka-k3s/agent-jar: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

@@ -139,7 +139,7 @@ class UpgradeMojoTest extends GitProjectCases {
   @Test
   void refusesToIncludeAPendingEdit() throws Exception {
     Map<String, String> released = copyReleasedCase("upgrade");
-    appendToKafkaYaml("  restart: now\n");
+    appendToKafkaYaml("  serviceMesh: exclude\n");
 
     assertContainsAll(
         assertThrows(MojoFailureException.class, upgrade::execute).getMessage(),

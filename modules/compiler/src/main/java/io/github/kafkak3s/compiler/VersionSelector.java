@@ -2,14 +2,11 @@ package io.github.kafkak3s.compiler;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DefaultRetention;
-import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.compiler.previous.ManifestPool;
 import io.github.kafkak3s.compiler.previous.PreviousBundle;
-import io.github.kafkak3s.compiler.render.ObjectOrigin;
-import io.github.kafkak3s.compiler.render.RenderedObject;
+import io.github.kafkak3s.compiler.spec.Field;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
-import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
@@ -19,8 +16,6 @@ import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.InputRules;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,8 +23,9 @@ import java.util.stream.Collectors;
  *
  * <p>A new cluster gets the newest versions. A committed bundle keeps its versions, so that a
  * plugin upgrade alone changes no file. A part is upgraded only if a change to kafka.yaml affects
- * it anyway, or if the {@link UpgradeScope} includes it. To detect such a change, the cluster is
- * first rendered with its previous versions, and then once more for each upgrade.
+ * it anyway and {@code automaticUpgrades} is on, or if the {@link UpgradeScope} includes it. To
+ * detect such a change, the cluster is first rendered with its previous versions, and then once
+ * more for each upgrade.
  */
 final class VersionSelector {
   private final KafkaFile file;
@@ -54,18 +50,28 @@ final class VersionSelector {
   }
 
   RenderedCluster render() {
-    versions = previous.versions().orElseGet(this::versionsOfNewBundle);
+    boolean hasAgent = file.spec().value(KafkaSpec.AGENT);
+    versions = previous.versions().orElseGet(this::versionsOfNewBundle).withAgent(hasAgent);
+    Level previousLevel = versions.level();
     boolean preparesCommit = options.upgrade() != UpgradeScope.NONE;
-    if (preparesCommit) {
+    if (preparesCommit && mayUpgradePrograms()) {
       versions = Upgrades.withEarlyFormatGuard(versions);
+    }
+    // Older defaults cannot be rendered without the agent.
+    while (!hasAgent && versions.predates(Feature.OPTIONAL_AGENT)) {
+      if (!mayUpgradePods()
+          || versions.level() == Upgrades.newestLevelReachableFrom(previousLevel)) {
+        return RenderedCluster.failed(file, needsNewerDefaults(KafkaSpec.AGENT));
+      }
+      versions = Upgrades.toNextLevel(versions);
     }
     rendering = RenderedCluster.render(file, previous, options, versions, catalogues, pool);
     if (rendering.cluster().isEmpty()) {
       return rendering;
     }
     if (previous.versions().isPresent()) {
-      upgrade(versions.level());
-      rejectIgnoredRecoveryField();
+      upgrade(previousLevel);
+      rejectIgnoredFields();
     } else if (preparesCommit) {
       rendering.notes().addAll(DefaultRetention.derivedRetentionNotes(cluster()));
     }
@@ -82,31 +88,68 @@ final class VersionSelector {
         : Upgrades.newestFormedWith(Level.INITIAL);
   }
 
-  private void rejectIgnoredRecoveryField() {
-    Located<Boolean> field = file.spec().get(KafkaSpec.AUTOMATIC_RECOVERY);
-    if (!field.value() && !versions.has(Feature.OPTIONAL_RECOVERY)) {
+  private boolean requestsRestart() {
+    return options.upgrade() == UpgradeScope.PROGRAMS_AND_PODS;
+  }
+
+  private boolean requestsPrograms() {
+    return requestsRestart() || options.upgrade() == UpgradeScope.PROGRAMS;
+  }
+
+  private boolean mayUpgradePods() {
+    return requestsRestart() || file.spec().value(KafkaSpec.AUTOMATIC_UPGRADES);
+  }
+
+  private boolean mayUpgradePrograms() {
+    return requestsPrograms() || file.spec().value(KafkaSpec.AUTOMATIC_UPGRADES);
+  }
+
+  private void rejectIgnoredFields() {
+    if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)
+        && versions.predates(Feature.OPTIONAL_RECOVERY)) {
+      rendering.findings().add(needsNewerDefaults(KafkaSpec.AUTOMATIC_RECOVERY));
+    }
+    if (!mayUpgradePrograms()
+        && versions.predates(Feature.ALL_PROVISIONED_FIELDS)
+        && (cluster().needsProvisioner() || cluster().backup().isPresent())) {
       rendering
           .findings()
           .add(
               InputRules.UNSUPPORTED_VERSION,
-              field.location(),
-              "automaticRecovery: false needs newer pod defaults, which this change cannot apply",
-              "remove the field, and first upgrade the Kafka pods as mvn kafka-k3s:upgrade describes");
+              file.spec().get(KafkaSpec.AUTOMATIC_UPGRADES).location(),
+              "automaticUpgrades: false would keep programs that are too old for some fields of kafka.yaml",
+              "remove the field, and first run mvn kafka-k3s:upgrade, which restarts no Kafka pod");
     }
   }
 
+  private Finding needsNewerDefaults(Field<KafkaSpec, Boolean> field) {
+    return new Finding(
+        InputRules.UNSUPPORTED_VERSION,
+        Severity.ERROR,
+        file.spec().get(field).location(),
+        field.name() + ": false needs newer pod defaults, which this change cannot apply",
+        "remove the field, and first upgrade the Kafka pods as mvn kafka-k3s:upgrade describes");
+  }
+
+  private boolean upgradesPods() {
+    return requestsRestart() || (mayUpgradePods() && changes().changesAllPodTemplates());
+  }
+
   private void upgrade(Level previousLevel) {
-    boolean requestsRestart = options.upgrade() == UpgradeScope.PROGRAMS_AND_PODS;
     // Upgrade one defaults version at a time, because a user's patch may only apply to the output
     // of an older version.
-    while (versions.level() != Upgrades.newestLevelReachableFrom(previousLevel)
-        && (requestsRestart || restartsAllPods())) {
+    while (versions.level() != Upgrades.newestLevelReachableFrom(previousLevel) && upgradesPods()) {
       if (!tryVersions(
           Upgrades.toNextLevel(versions), "the newer pod defaults of this plugin version")) {
         return;
       }
     }
-    if (requestsRestart || options.upgrade() == UpgradeScope.PROGRAMS) {
+    if (Upgrades.hasAgentUpdate(versions)
+        && upgradesPods()
+        && tryVersions(Upgrades.toNewest(versions, Part.NODE_JAR), "the newer agent")) {
+      rendering.notes().add("the Kafka pods restart, and get the plugin's newer agent");
+    }
+    if (requestsPrograms()) {
       tryVersions(
           Upgrades.toNewest(
               versions,
@@ -116,20 +159,24 @@ final class VersionSelector {
               Part.ADMISSION_POLICY,
               Part.DECLARED_VOLUMES),
           "the current programs and admission policy");
-    } else {
+    } else if (mayUpgradePrograms()) {
       upgradeChangedPrograms(previousLevel);
     }
-    if (versions.level() != previousLevel && restartsAllPods()) {
-      String reason = requestsRestart
+    if (versions.level() != previousLevel && changes().changesAllPodTemplates()) {
+      String reason = requestsRestart()
           ? "the Kafka pods get the plugin's newer defaults:"
           : "this change restarts every pod anyway, so the plugin's newer defaults are applied as well:";
-      rendering.notes().add(reason + describeChanges(previousLevel, versions.level()));
+      String effects = describeChanges(previousLevel, versions);
+      if (!effects.isEmpty()) {
+        rendering.notes().add(reason + effects);
+      }
     }
   }
 
   /** Returns a list with one item per line. Each item starts with a line break. */
-  static String describeChanges(Level from, Level to) {
-    return Feature.describedBetween(Part.PODS, from, to).stream()
+  static String describeChanges(Level from, OutputVersions to) {
+    return Feature.describedBetween(Part.PODS, from, to.level()).stream()
+        .filter(to::allows)
         .map(feature -> "\n  * " + feature.effect())
         .collect(Collectors.joining());
   }
@@ -138,7 +185,7 @@ final class VersionSelector {
     // These two are upgraded together, because the provisioner must recognize the topics that a
     // restore is creating.
     OutputVersions next = Upgrades.toNewest(versions, Part.PROVISIONER, Part.BACKUP);
-    if (!next.equals(versions) && (changesProvisioner() || changesBackup())) {
+    if (!next.equals(versions) && (changes().changesProvisioner() || changes().changesBackup())) {
       tryVersions(next, "the newer version of the provisioner, which manages topics and users");
     }
     if (cluster().hasAdmissionPolicy()
@@ -149,7 +196,7 @@ final class VersionSelector {
           "the newer version of the admission policy");
     }
     if (Upgrades.isOutdated(versions, Part.RESTARTER)
-        && (changesStatefulSet() || changesBackup())) {
+        && (changes().changesStatefulSet() || changes().changesBackup())) {
       tryVersions(
           Upgrades.toNewest(versions, Part.RESTARTER), "the newer version of the restarter");
     }
@@ -157,52 +204,16 @@ final class VersionSelector {
 
   private boolean affectsAdmissionPolicy(Level previousLevel) {
     // The older policies cannot tell whether a drain was deployed.
-    if (!file.spec().value(KafkaSpec.DRAIN).isEmpty() && changesProvisioner()) {
+    if (!file.spec().value(KafkaSpec.DRAIN).isEmpty() && changes().changesProvisioner()) {
       return true;
     }
     return versions.has(Feature.POLICY_FINALIZER)
         ? versions.level() != previousLevel
-        : changesStatefulSet();
+        : changes().changesStatefulSet();
   }
 
-  /**
-   * Returns false after a merge conflict in a pod template, because the running template is
-   * unknown.
-   */
-  private boolean restartsAllPods() {
-    BundleFiles next = renderedFiles();
-    return previous.statefulSetFiles().stream().allMatch(name -> {
-      Set<Object> templates = previous.files().valuesAt(name, "spec", "template");
-      return templates.size() == 1
-          && !previous.files().hasSameObjects(name, next)
-          && !templates.equals(next.valuesAt(name, "spec", "template"));
-    });
-  }
-
-  private boolean changesStatefulSet() {
-    return addsOrChanges(object -> "StatefulSet".equals(object.tree().get("kind")));
-  }
-
-  /** The provisioner's workload has the checksums of its ConfigMaps. */
-  private boolean changesProvisioner() {
-    return addsOrChanges(object -> object.origin().component() == ObjectOrigin.Component.PROVISIONER
-        && !"ConfigMap".equals(object.tree().get("kind")));
-  }
-
-  private boolean changesBackup() {
-    return addsOrChanges(object -> object.origin().component() == ObjectOrigin.Component.BACKUP
-        || object.origin().component() == ObjectOrigin.Component.RESTORE);
-  }
-
-  private boolean addsOrChanges(Predicate<RenderedObject> selector) {
-    BundleFiles next = renderedFiles();
-    return rendering.objects().stream()
-        .filter(selector)
-        .anyMatch(object -> !previous.files().hasSameObjects(object.fileName(), next));
-  }
-
-  private BundleFiles renderedFiles() {
-    return previous.files().withFiles(rendering.files());
+  private RenderedChanges changes() {
+    return new RenderedChanges(previous, rendering);
   }
 
   /**

@@ -79,9 +79,7 @@ class ReformattedBundlesTest {
       case 1 ->
         text.replaceFirst("retention\\.ms: \\w+", "retention.ms: 172800000")
             .replaceFirst("partitions: [2-6]\\b", "partitions: 7");
-      default ->
-        text.replaceAll("(?m)^ +restart: .*\n", "")
-            .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n");
+      default -> text.replaceFirst("(?m)^spec:\n", "spec:\n  serviceMesh: exclude\n");
     };
   }
 

@@ -142,9 +142,7 @@ class ReleasedBundlesTest {
     SortedMap<String, String> released = writeReleasedProject(bundle, copy);
     Level reached = Upgrades.newestLevelReachableFrom(bundle.level());
     editKafkaYaml(
-        copy,
-        text -> text.replaceAll("(?m)^ +restart: .*\n", "")
-            .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+        copy, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  serviceMesh: exclude\n"));
     Compilation next = compileProject(copy);
     Findings breaking = new Findings();
     Transitions.compareBundles(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
@@ -154,7 +152,10 @@ class ReleasedBundlesTest {
     ObjectSizes.assertApplicable(moved);
     assertEquals(
         countEnvironments(copy),
-        Pattern.compile(VersionSelector.describeChanges(bundle.level(), reached), Pattern.LITERAL)
+        Pattern.compile(
+                VersionSelector.describeChanges(
+                    bundle.level(), next.clusters().values().iterator().next().versions()),
+                Pattern.LITERAL)
             .matcher(notes)
             .results()
             .count());
@@ -228,7 +229,8 @@ class ReleasedBundlesTest {
   @Test
   void runningClusterGetsNoDefaultRetentionLimit() throws IOException {
     writeFirstRelease("mixed-roles");
-    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+    editKafkaYaml(
+        project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  serviceMesh: exclude\n"));
     SortedMap<String, String> after = compileToFiles(project);
     assertEquals(2, countWithNewestDefaults(after));
     assertFalse(after.get("kafka/kafka-configmap.yaml").contains("log.retention.bytes"));
@@ -306,7 +308,7 @@ class ReleasedBundlesTest {
   void keepsOlderDefaultsWhenPatchRequiresThem() throws IOException {
     writeFirstRelease("mixed-roles");
     String patch = """
-          restart: again
+          serviceMesh: exclude
           patches:
             - target: {kind: StatefulSet, name: kafka}
               patch:
@@ -347,7 +349,8 @@ class ReleasedBundlesTest {
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
     writeReleasedProject(new ReleasedBundle(PATCHED_VARIABLE_CASE, Level.READINESS_AGENT), project);
     assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), compileAndGetMessages(project));
-    editKafkaYaml(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
+    editKafkaYaml(
+        project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  serviceMesh: exclude\n"));
     assertEquals(List.of(), compileAndGetMessages(project));
     String set = compileToFiles(project).get("kafka/kafka-statefulset.yaml");
     assertTrue(set.contains("Level=1 $(KAFKA_OPTS)\n"), set);
@@ -363,7 +366,7 @@ class ReleasedBundlesTest {
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
               patch: [{op: replace, path: /data/format.sh, value: "true"}]
-          restart: again
+          serviceMesh: exclude
         """;
     editKafkaYaml(project, text -> text + patch);
     SortedMap<String, String> after = compileToFiles(project);
@@ -461,7 +464,8 @@ class ReleasedBundlesTest {
     ReleasedBundle released = new ReleasedBundle(SEVERAL_POOLS_CASE, Level.PROGRAM_CONFIG_MAPS);
     String pool = "    more: {roles: [broker], replicas: 1, firstNodeId: 300, spread: " + spread
         + ", storage: {size: 20Gi}}\n";
-    UnaryOperator<String> restart = text -> text.replace("\nspec:\n", "\nspec:\n  restart: now\n");
+    UnaryOperator<String> restart =
+        text -> text.replace("\nspec:\n", "\nspec:\n  serviceMesh: exclude\n");
     String advice = "a Kubernetes node is free for kafka-more-0";
 
     writeReleasedProject(released, project);
@@ -491,7 +495,7 @@ class ReleasedBundlesTest {
   void releasedRestarterIsReplacedWithTheNextUpdate() throws IOException {
     writeReleasedProject(new ReleasedBundle(UNATTENDED_CASE, Level.LIVE_READINESS), project);
 
-    editKafkaYaml(project, text -> text + "  restart: now\n");
+    editKafkaYaml(project, text -> text + "  serviceMesh: exclude\n");
 
     assertTrue(compileToFiles(project)
         .get("kafka/kafka-restarter.jar-configmap.yaml")
@@ -517,7 +521,7 @@ class ReleasedBundlesTest {
   @Test
   void runningClusterGetsNewDiskGuardWithRestartButNeverSyncsUnasked() throws IOException {
     writeReleasedProject(new ReleasedBundle("power-cut", Level.OVERLOAD_PROTECTION), project);
-    editKafkaYaml(project, text -> text + "  restart: now\n");
+    editKafkaYaml(project, text -> text + "  serviceMesh: exclude\n");
 
     String configMap = compileToFiles(project).get("kafka/kafka-configmap.yaml");
 
@@ -538,13 +542,13 @@ class ReleasedBundlesTest {
   @Test
   void defaultsVersionSixUpgradesToNewestInTwoRestarts() throws IOException {
     writeReleasedProject(new ReleasedBundle("drill", Level.READINESS_AGENT), project);
-    editKafkaYaml(project, text -> text + "  restart: first\n");
+    editKafkaYaml(project, text -> text + "  logging: {root: WARN}\n");
     SortedMap<String, String> first = compileToFiles(project);
     assertTrue(first
         .get("kafka/kafka-configmap.yaml")
         .contains(BundledProgram.embeddedNodeJar().base64()));
     CaseFiles.replaceContents(project.resolve("deploy"), first);
-    editKafkaYaml(project, text -> text.replace("restart: first", "restart: second"));
+    editKafkaYaml(project, text -> text.replace("logging: {root: WARN}", "logging: {root: ERROR}"));
     SortedMap<String, String> second = compileToFiles(project);
     assertEquals(1, countWithNewestDefaults(second));
     assertFalse(second.get("kafka/kafka-configmap.yaml").contains("binaryData"));

@@ -70,6 +70,7 @@ final class ReleasedProvisioners {
         versions.admissionPolicy(),
         VolumeVersion.SECOND,
         versions.releasedJars(),
+        true,
         true);
   }
 
@@ -112,6 +113,7 @@ final class ReleasedProvisioners {
         AdmissionPolicyVersion.THIRD,
         VolumeVersion.SECOND,
         Map.of(BundledProgram.PROVISION, new ReleasedProgram(version, List.of(jar))),
+        true,
         true);
   }
 

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "14"
+    kafka-k3s/defaults: "15"
 spec:
   serviceName: kafka
   replicas: 3
@@ -41,6 +41,7 @@ spec:
         kafka-k3s/controller: "true"
       annotations:
         kafka-k3s/config-sha256: 2092ae76db071487c9fc6f6b23692aca266e05dede16578c94cce6d638a304f2
+        kafka-k3s/agent-jar: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false

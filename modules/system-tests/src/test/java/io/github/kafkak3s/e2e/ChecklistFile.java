@@ -55,8 +55,8 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             "secret: storage",
             // Starts then load a metadata snapshot, as they do in a cluster that is over an hour
             // old.
-            "\n  config:\n",
-            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n",
+            "\n  topics:\n",
+            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n  topics:\n",
             // The workload creates its own topics.
             "writes: [orders.placed]",
             "superUser: true",
@@ -78,6 +78,9 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             "\n  config:\n",
             "\n  config:\n    log.flush.interval.messages: " + Long.MAX_VALUE + "\n");
       case MANUAL_RECOVERY -> replace(file, "\nspec:\n", "\nspec:\n  automaticRecovery: false\n");
+      case NO_AGENT ->
+        replace(
+            replace(file, "agent: true", "agent: false"), "whenLost: restore", "whenLost: wait");
       case TWO_DISKS -> replace(file, "size: 50Gi\n", "size: 40Gi\n        volumes: 2\n");
       case DEDICATED -> replace(file, "\n    kafka:\n", "\n" + CONTROLLER_POOL.indent(4));
       // The workload creates that topic.

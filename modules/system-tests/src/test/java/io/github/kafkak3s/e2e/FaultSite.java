@@ -80,6 +80,10 @@ final class FaultSite {
     }
     lab.setServerCount(1);
     cluster.awaitRolloutWithoutRestarts();
+    if (variants.contains(Variant.NO_AGENT)) {
+      project().addSpecFields("bootstrap: false");
+      cluster.deploy();
+    }
     isReusable = true;
   }
 

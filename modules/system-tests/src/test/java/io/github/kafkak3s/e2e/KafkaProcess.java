@@ -71,10 +71,17 @@ record KafkaProcess(Lab lab, int node, Path process, Properties config) {
     return "/proc/" + process.getParent().relativize(file);
   }
 
-  /** Returns whether the agent has reported since a time that the node is in sync. */
+  /**
+   * Returns whether the agent has reported since a time that the node is in sync. Without the
+   * agent, returns whether the readiness probe has found this process in sync.
+   */
   boolean isInSyncSince(long time) {
     Path report = process.resolve("root/tmp/readiness");
     try {
+      if (!Files.exists(report)) {
+        String startTime = Files.readString(process.resolve("stat")).split(" ", -1)[21];
+        return Files.readString(report.resolveSibling("in-sync")).strip().equals(startTime);
+      }
       return Files.getLastModifiedTime(report).toMillis() > time
           && Files.readString(report).strip().equals("in sync");
     } catch (IOException e) {

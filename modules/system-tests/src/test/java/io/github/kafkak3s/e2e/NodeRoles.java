@@ -85,7 +85,7 @@ record NodeRoles(FaultSite site, String prefix) {
     });
   }
 
-  /** Waits until the agents of the brokers on some nodes report that they are in sync. */
+  /** Waits until the brokers on some nodes report that they are in sync. */
   void awaitInSync(List<Integer> nodes) {
     long start = System.currentTimeMillis();
     Wait.until(

@@ -32,7 +32,8 @@ final class ScheduledCommits {
     String output = change(kind, optionsOfGenerate);
     site.project().commit();
     if (!kind.equals("revert")) {
-      lastCommitRestartsKafka = kind.equals("rolling-update") || kind.equals("upgrade");
+      lastCommitRestartsKafka =
+          List.of("rolling-update", "upgrade", "restarting-edits").contains(kind);
     }
     long now = System.currentTimeMillis();
     history.append(new Disturbance(now, now, "commit " + kind, false));

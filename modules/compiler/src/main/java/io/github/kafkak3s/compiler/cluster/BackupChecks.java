@@ -61,7 +61,9 @@ record BackupChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkRestoreIsPossible(Backup backup) {
-    if (backup.restoresAutomatically() && !cluster.spec().value(KafkaSpec.BOOTSTRAP)) {
+    if (backup.restoresAutomatically()
+        && !cluster.spec().value(KafkaSpec.BOOTSTRAP)
+        && !AgentChecks.needsAgentToStayBootstrapping(cluster)) {
       findings.add(
           WRONG_TYPE,
           backup.spec().get(BackupSpec.WHEN_LOST).location(),

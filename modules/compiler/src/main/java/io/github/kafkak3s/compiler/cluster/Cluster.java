@@ -224,6 +224,23 @@ public record Cluster(
     return versions.has(Feature.SPACE_GUARD) && spec.value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
   }
 
+  /** Returns whether Kafka has certificates, and loads renewed ones without a restart. */
+  public boolean reloadsCertificates() {
+    return security.isPresent() && has(Feature.CERTIFICATE_RELOAD);
+  }
+
+  /** Returns whether the pool's pods have replicas that can be behind those of another broker. */
+  public boolean replicatesTo(Pool pool) {
+    return pool.has(Role.BROKER) && brokers().size() > 1;
+  }
+
+  /**
+   * Returns whether the pool's readiness probe runs {@code kafka-topics}, for lack of the agent.
+   */
+  public boolean probesWithKafkaTool(Pool pool) {
+    return !versions.allows(Feature.READINESS_AGENT) && replicatesTo(pool);
+  }
+
   public boolean hasDeclaredVolumes() {
     return pools.stream().anyMatch(pool -> !pool.declaredVolumes().isEmpty());
   }

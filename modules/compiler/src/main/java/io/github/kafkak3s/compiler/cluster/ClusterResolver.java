@@ -142,6 +142,7 @@ public final class ClusterResolver {
       BrokerConfig broker = new BrokerConfig(cluster.brokers().get(0).options(), catalogue);
       new QuotaChecks(cluster, broker, findings).check(security.get());
     }
+    new AgentChecks(cluster, findings).check();
     ServiceMeshCheck.check(cluster, findings);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);

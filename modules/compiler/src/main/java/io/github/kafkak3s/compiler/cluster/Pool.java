@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,11 @@ public record Pool(
    * @param heapMebibytes the JVM heap size
    */
   public record Resources(
-      Map<String, String> requests, Map<String, String> limits, int heapMebibytes) {}
+      Map<String, String> requests, Map<String, String> limits, int heapMebibytes) {
+    public long nonHeapMebibytes() {
+      return Quantity.of(limits.get("memory")).mebibytes() - heapMebibytes;
+    }
+  }
 
   public static String objectName(String cluster, String pool) {
     return pool.equals(cluster) ? cluster : cluster + "-" + pool;

@@ -302,9 +302,11 @@ record PoolResolver(
 
   private List<String> jvmOptions(PoolWithNodeIds pool) {
     List<String> options = new ArrayList<>();
-    if (versions.has(Feature.JVM_RECOVERY)) {
+    if (versions.has(Feature.EXIT_ON_OUT_OF_MEMORY)) {
       // Kafka catches the error, and would keep running without the threads that it has hit.
       options.add("-XX:+ExitOnOutOfMemoryError");
+    }
+    if (versions.has(Feature.JVM_RECOVERY)) {
       options.add("-Dkafka-k3s.recovery=true");
     }
     if (versions.has(Feature.DISK_WATCHDOG)) {
@@ -326,7 +328,8 @@ record PoolResolver(
       options.add(SpaceGuard.JVM_OPTION);
     }
     // With older defaults, the option restarts every pod, which brings the defaults that read it.
-    if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)) {
+    if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)
+        && versions.allows(Feature.OPTIONAL_RECOVERY)) {
       options.add(AutomaticRecovery.DISABLING_OPTION);
     }
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {

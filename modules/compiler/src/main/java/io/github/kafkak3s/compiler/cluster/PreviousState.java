@@ -1,9 +1,18 @@
 package io.github.kafkak3s.compiler.cluster;
 
-/** The state of the running cluster, as its previous bundle records it. */
+import java.util.List;
+
+/**
+ * The state of the running cluster, as its previous bundle records it.
+ *
+ * @param agentConfigMaps the names of the ConfigMaps for {@code node.jar}, which pods may mount
+ */
 public record PreviousState(
-    CommittedQuorumState quorum, CommittedPlacement placement, TopicHistory topics) {
+    CommittedQuorumState quorum,
+    CommittedPlacement placement,
+    TopicHistory topics,
+    List<String> agentConfigMaps) {
   /** The state of a cluster that has no bundle yet. */
-  public static final PreviousState NONE =
-      new PreviousState(CommittedQuorumState.NONE, CommittedPlacement.NONE, TopicHistory.NONE);
+  public static final PreviousState NONE = new PreviousState(
+      CommittedQuorumState.NONE, CommittedPlacement.NONE, TopicHistory.NONE, List.of());
 }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.CertificateRenderer;
 import io.github.kafkak3s.compiler.render.FormatScript;
 import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.compiler.render.MonitoringRenderer;
@@ -38,8 +39,6 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
     format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.CONFIG_COPY_VOLUME));
     Container kafka = Downgrade.kafkaContainer(set);
     kafka.setVolumeMounts(format.getVolumeMounts());
-    kafka.getCommand().removeIf(argument -> argument.startsWith("CLASSPATH="));
-    kafka.getArgs().removeIf(argument -> argument.startsWith("--override="));
   }
 
   @Override
@@ -59,8 +58,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
     if (object.getKind().equals("Certificate")) {
       GenericObject certificate = (GenericObject) object;
       Map<String, Object> spec = new LinkedHashMap<>(certificate.getSpec());
-      spec.put("duration", "87600h0m0s");
-      spec.put("renewBefore", "43800h0m0s");
+      spec.putAll(CertificateRenderer.LONG_LIFETIME);
       certificate.setSpec(spec);
     } else if (object.getKind().equals("PrometheusRule")) {
       String alerts = MonitoringRenderer.readTemplate("alerts.yaml")

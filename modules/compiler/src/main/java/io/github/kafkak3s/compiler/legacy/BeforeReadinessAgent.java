@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.FormatScript;
+import io.github.kafkak3s.compiler.render.InSyncScriptRenderer;
 import io.github.kafkak3s.compiler.render.Probes;
 import java.util.Map;
 
@@ -22,7 +23,7 @@ record BeforeReadinessAgent(Cluster cluster) implements Downgrade {
     kafka.getCommand().remove("KAFKA_OPTS=" + agent);
     kafka.getCommand().replaceAll(argument -> argument.replace(agent + " ", ""));
     if (ReadinessScript.isUsedBy(cluster, pool)) {
-      kafka.setReadinessProbe(ReadinessScript.renderProbe());
+      kafka.setReadinessProbe(InSyncScriptRenderer.renderProbe());
     } else {
       new BeforeInSyncReadiness(cluster).downgradeStatefulSet(set, pool);
     }

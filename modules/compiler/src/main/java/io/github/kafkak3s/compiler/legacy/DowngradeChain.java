@@ -38,7 +38,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
   }
 
   private void unless(Feature feature, Downgrade downgrade) {
-    if (!cluster.has(feature)) {
+    if (cluster.versions().predates(feature)) {
       downgrades.add(downgrade);
     }
   }
@@ -52,7 +52,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   @Override
   public boolean includes(HasMetadata object) {
-    return cluster.has(Feature.PROGRAM_CONFIG_MAPS)
+    return !cluster.versions().predates(Feature.PROGRAM_CONFIG_MAPS)
         || !BeforeProgramConfigMaps.isNodeJarConfigMap(cluster, object);
   }
 

@@ -5,8 +5,10 @@ import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.PreviousState;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
+import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.Memoized;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -70,7 +72,8 @@ public record PreviousBundle(
         new TopicHistory(
             reader.readTopics(),
             new Memoized<>(() -> readParentTopics(committed, directory)),
-            committed::isReverting));
+            committed::isReverting),
+        agentConfigMaps(file, files));
     // A move to another namespace creates a new cluster, which has not been scaled up.
     if (state.quorum().isScaledUp() && !isInNamespaceOf(file, files)) {
       state = PreviousState.NONE;
@@ -78,6 +81,15 @@ public record PreviousBundle(
     OutputVersions versions =
         VersionReader.read(file.name(), files, sets, configMaps, committed.pool());
     return new PreviousBundle(files, setFiles, Optional.of(versions), state, accepted);
+  }
+
+  private static List<String> agentConfigMaps(KafkaFile file, BundleFiles files) {
+    String first = JarConfigMapRenderer.configMapName(file.name(), BundledProgram.NODE);
+    return files.objectsOfKind("ConfigMap").stream()
+        .map(K8sObject::name)
+        .filter(Pattern.compile(Pattern.quote(first) + "(\\.[0-9]+)?").asMatchPredicate())
+        .distinct()
+        .toList();
   }
 
   /** The bundle of a renamed or newly introduced environment is still in its former directory. */

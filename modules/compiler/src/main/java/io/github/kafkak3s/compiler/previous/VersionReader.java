@@ -72,7 +72,13 @@ public final class VersionReader {
         policy,
         volumeVersionIn(files),
         programs,
-        hasEarlyFormatGuard);
+        hasEarlyFormatGuard,
+        sets.stream().anyMatch(VersionReader::hasAgent));
+  }
+
+  /** Returns whether a StatefulSet was generated with the agent. A patch can still remove it. */
+  public static boolean hasAgent(K8sObject set) {
+    return BundleFiles.annotationOf(set, VersionAnnotations.AGENT).isEmpty();
   }
 
   /** Returns the defaults version of each StatefulSet. */

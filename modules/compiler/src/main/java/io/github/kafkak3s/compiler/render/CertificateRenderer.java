@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Renders cert-manager Certificates. They set no lifetime, so cert-manager and the issuer choose
- * it.
+ * Renders cert-manager Certificates. If Kafka reloads them, cert-manager and the issuer choose
+ * their lifetime.
  */
 public final class CertificateRenderer {
+
+  /** Ten years, with a renewal after five, so that a routine restart loads the new certificate. */
+  public static final Map<String, String> LONG_LIFETIME =
+      Map.of("duration", "87600h0m0s", "renewBefore", "43800h0m0s");
 
   private CertificateRenderer() {}
 
@@ -26,6 +30,9 @@ public final class CertificateRenderer {
     // The certificate also needs "client auth", because Kafka nodes connect to each other as
     // clients.
     spec.put("usages", List.of("server auth", "client auth"));
+    if (!cluster.reloadsCertificates()) {
+      spec.putAll(LONG_LIFETIME);
+    }
     return render(cluster, security, security.secretName(), cluster.name(), spec);
   }
 

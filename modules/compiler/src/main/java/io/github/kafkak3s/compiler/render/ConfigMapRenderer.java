@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class ConfigMapRenderer {
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
     data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster, pool));
+    if (cluster.probesWithKafkaTool(pool)) {
+      data.put(InSyncScript.FILE_NAME, InSyncScriptRenderer.renderScript(cluster));
+    }
     return createConfigMap(cluster, pool.configMapName(), data);
   }
 

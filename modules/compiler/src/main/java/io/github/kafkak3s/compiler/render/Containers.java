@@ -105,7 +105,7 @@ public final class Containers {
     if (!options.isEmpty()) {
       command.add("KAFKA_OPTS=" + joinJvmOptions(options));
     }
-    if (cluster.security().isPresent()) {
+    if (cluster.reloadsCertificates()) {
       command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
     }
     UsagePort.of(cluster).ifPresent(port -> command.add("USAGE_PORT=" + port));
@@ -116,7 +116,7 @@ public final class Containers {
   private static List<String> kafkaArguments(Cluster cluster, Pool pool) {
     List<String> arguments = new ArrayList<>();
     arguments.add(MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
-    if (cluster.security().isPresent()) {
+    if (cluster.reloadsCertificates()) {
       SecurityOptions.certificateReloadProperties(
               Volumes.listenersWithCustomCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));

@@ -41,6 +41,17 @@ public final class FormatScript {
   private static final String POLICY_ONLY_TEMPLATE =
       Resources.readText(FormatScript.class, "format-by-policy.sh");
 
+  /** Replaces the agent's check of the time indexes. It also runs after a reboot of the node. */
+  private static final String TIME_INDEX_SECTION =
+      Resources.readText(FormatScript.class, "format-time-indexes.sh");
+
+  /**
+   * Prepares a disk for a time without the agent. It must follow the early exit, because a pod that
+   * still has the agent runs the new script after a reboot of its node.
+   */
+  private static final String AGENT_FILES_SECTION =
+      Resources.readText(FormatScript.class, "format-agent-files.sh");
+
   /**
    * The first part of the format script. It exits early if the pod already has its copy of the
    * config and all disks are formatted. The script's argument is the directory for the copy; pods
@@ -113,9 +124,12 @@ public final class FormatScript {
   static String renderScript(Cluster cluster, Pool pool) {
     boolean isSynced = cluster.has(Feature.SYNCED_FORMAT);
     String complete = isSynced ? " && [ ! -f \"$copy/.incomplete\" ]" : "";
-    String template = selectTemplate(cluster, pool)
-        .replace("@restarted@", EARLY_EXIT_SECTION.replace("@complete@", complete))
-        .replace("@exec@", "");
+    String start = EARLY_EXIT_SECTION.replace("@complete@", complete);
+    if (!cluster.versions().hasAgent()) {
+      start = (pool.has(Role.BROKER) ? TIME_INDEX_SECTION : "") + start + AGENT_FILES_SECTION;
+    }
+    String template =
+        selectTemplate(cluster, pool).replace("@restarted@", start).replace("@exec@", "");
     return fillPlaceholders(
         template + (isSynced ? SYNCED_COPY_SECTION : COPY_CONFIG_SECTION), cluster, pool);
   }
@@ -131,6 +145,7 @@ public final class FormatScript {
         .replace("@new-disk@", guardsNewDisks(cluster, pool) ? NEW_DISK_SECTION : "")
         .replace("@unformatted@", anyDiskUnformattedCondition(storage))
         .replace("@formatted@", allDisksFormattedCondition(storage))
+        .replace("@log-dirs@", quotedLogDirectories(storage))
         .replace("@config@", MountPaths.CONFIG)
         .replace("@policy@", POLICY_KEY)
         .replace("@volume@", Storage.mountPath(storage.pvcTemplateNames().get(0)))
@@ -142,6 +157,12 @@ public final class FormatScript {
         // empty disk.
         .replace("@guarded@", isDynamic ? VOTER_LIST_PATTERN : "^process.roles=.*controller")
         .replace("@more@", version + (isDynamic ? NO_INITIAL_CONTROLLERS_ARGUMENT : ""));
+  }
+
+  private static String quotedLogDirectories(Storage storage) {
+    return storage.logDirectories(NODE_ID_EXPRESSION).stream()
+        .map(directory -> "\"" + directory + "\"")
+        .collect(Collectors.joining(" "));
   }
 
   /** Returns the additional shell conditions that test whether all disks are formatted. */

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -25,7 +26,11 @@ public final class JarConfigMapRenderer {
   private JarConfigMapRenderer() {}
 
   public static String configMapName(Cluster cluster, BundledProgram program) {
-    return cluster.name() + "-" + program.packageName() + "-program";
+    return configMapName(cluster.name(), program);
+  }
+
+  public static String configMapName(String clusterName, BundledProgram program) {
+    return clusterName + "-" + program.packageName() + "-program";
   }
 
   /** Returns the first jar of a program, in the version that a cluster runs. */
@@ -42,6 +47,20 @@ public final class JarConfigMapRenderer {
     ConfigMap map = ConfigMapRenderer.createConfigMap(cluster, name, Map.of());
     map.getMetadata().getAnnotations().put(JAR_SHA256_ANNOTATION, jar.sha256());
     map.setBinaryData(Map.of(jar.fileName(), jar.base64()));
+    return map;
+  }
+
+  /**
+   * Returns a ConfigMap of a removed agent, without its jar. A pod that has not been replaced yet
+   * runs its own copy of the jar, but could not start after a reboot if the ConfigMap were pruned.
+   */
+  static ConfigMap renderEmpty(Cluster cluster, String name) {
+    ConfigMap map = ConfigMapRenderer.createConfigMap(cluster, name, Map.of());
+    map.getMetadata()
+        .getAnnotations()
+        .put(
+            "kubernetes.io/description",
+            "Only pods with the agent mount this ConfigMap. Once they are gone, you can delete its file and run generate.");
     return map;
   }
 
@@ -106,7 +125,8 @@ public final class JarConfigMapRenderer {
   public static boolean needsNodeJar(Cluster cluster, Pool pool) {
     return FormatScript.runsFormatGuard(cluster, pool)
         || Probes.runsReadinessAgent(cluster, pool)
-        || cluster.security().isPresent();
+        || (cluster.security().isPresent()
+            && cluster.versions().allows(Feature.CERTIFICATE_RELOAD));
   }
 
   /**

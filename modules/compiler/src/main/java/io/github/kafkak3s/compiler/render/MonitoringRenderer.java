@@ -44,7 +44,7 @@ public final class MonitoringRenderer {
   static GenericObject renderAlerts(Cluster cluster) {
     Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
         readTemplate("alerts.yaml")
-            + readTemplate("certificate-alert.yaml")
+            + certificateAlert(cluster)
             + (UsagePort.isScraped(cluster) ? usageAlerts(cluster) : "")
             + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
             + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
@@ -54,6 +54,13 @@ public final class MonitoringRenderer {
         cluster));
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
+  }
+
+  private static String certificateAlert(Cluster cluster) {
+    return readTemplate(
+        cluster.versions().allows(Feature.CERTIFICATE_RELOAD)
+            ? "certificate-alert.yaml"
+            : "certificate-restart-alert.yaml");
   }
 
   private static String usageAlerts(Cluster cluster) {

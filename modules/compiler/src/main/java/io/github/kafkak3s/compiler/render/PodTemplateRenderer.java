@@ -18,6 +18,8 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.ServiceMesh;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,8 @@ import java.util.Optional;
 /** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
 public final class PodTemplateRenderer {
   static final String CHECKSUM_ANNOTATION = "kafka-k3s/config-sha256";
-  private static final String RESTART_ANNOTATION = "kafka-k3s/restart";
+  public static final String RESTART_ANNOTATION = "kafka-k3s/restart";
+  public static final String AGENT_DIGEST_ANNOTATION = "kafka-k3s/agent-jar";
 
   private static final int PROGRESS_DEADLINE_SECONDS = 7 * 24 * 60 * 60;
 
@@ -35,6 +38,12 @@ public final class PodTemplateRenderer {
   static PodTemplateSpec render(Cluster cluster, Pool pool, String configChecksum) {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put(CHECKSUM_ANNOTATION, configChecksum);
+    if (cluster.has(Feature.AGENT_DIGEST)) {
+      // A pod keeps its copy of the jars, so only a new pod gets a new agent.
+      annotations.put(
+          AGENT_DIGEST_ANNOTATION,
+          JarConfigMapRenderer.selectJar(cluster, BundledProgram.NODE).sha256());
+    }
     pool.spec()
         .optionalValue(PoolSpec.RESTART)
         .or(() -> cluster.spec().optionalValue(KafkaSpec.RESTART))

@@ -19,7 +19,8 @@ import java.util.List;
  * Renders the probes of a Kafka pod. The startup and liveness probes connect to a listener port: a
  * broker opens its replication port once the controllers have unfenced it, and a controller opens
  * its port regardless of quorum state. The readiness probe reads the status that the readiness
- * agent writes, and the liveness probe also checks the age of that status.
+ * agent writes, and the liveness probe also checks the age of that status. Without the agent, a
+ * script checks the readiness of brokers.
  */
 public final class Probes {
   /**
@@ -91,6 +92,9 @@ public final class Probes {
   }
 
   static Probe readinessProbe(Cluster cluster, Pool pool) {
+    if (cluster.probesWithKafkaTool(pool)) {
+      return InSyncScriptRenderer.renderProbe();
+    }
     if (!readinessWaitsForSync(cluster, pool)) {
       return portReadinessProbe(cluster, pool);
     }
@@ -122,8 +126,8 @@ public final class Probes {
    * brokers to replicate from run it.
    */
   public static boolean runsReadinessAgent(Cluster cluster, Pool pool) {
-    return cluster.has(Feature.READINESS_AGENT_IN_EVERY_POD)
-        || pool.has(Role.BROKER) && cluster.brokers().size() > 1;
+    return cluster.versions().allows(Feature.READINESS_AGENT)
+        && (cluster.has(Feature.READINESS_AGENT_IN_EVERY_POD) || cluster.replicatesTo(pool));
   }
 
   /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */

@@ -93,6 +93,8 @@ public final class Renderer {
     }
     if (JarConfigMapRenderer.needsNodeJar(cluster)) {
       addJar(Component.CLUSTER, BundledProgram.NODE);
+    } else {
+      cluster.previous().agentConfigMaps().forEach(this::addEmptyAgentConfigMap);
     }
     Map<String, String> rollouts = new HashMap<>();
     for (Pool pool : cluster.pools()) {
@@ -148,12 +150,22 @@ public final class Renderer {
   }
 
   private void addJar(Component component, BundledProgram program) {
-    // The dot keeps this file name distinct from the file names of pools.
     patchAndAddObject(
-        component,
-        cluster.name() + "-" + program.fileName(),
-        JarConfigMapRenderer.render(cluster, program));
+        component, firstJarFileStem(program), JarConfigMapRenderer.render(cluster, program));
     addAdditionalJars(component, program);
+  }
+
+  private void addEmptyAgentConfigMap(String name) {
+    boolean isFirst = name.equals(JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE));
+    patchAndAddObject(
+        Component.CLUSTER,
+        isFirst ? firstJarFileStem(BundledProgram.NODE) : name,
+        JarConfigMapRenderer.renderEmpty(cluster, name));
+  }
+
+  /** The dot keeps this file name distinct from the file names of pools. */
+  private String firstJarFileStem(BundledProgram program) {
+    return cluster.name() + "-" + program.fileName();
   }
 
   private void addAdditionalJars(Component component, BundledProgram program) {

@@ -20,6 +20,9 @@ public final class VersionAnnotations {
 
   public static final String FORMED_WITH = "kafka-k3s/formed-with-defaults";
 
+  /** On the StatefulSets of a cluster without the agent, with the value {@code false}. */
+  public static final String AGENT = "kafka-k3s/agent";
+
   /** On the ConfigMap of a program's first jar, in versions after {@link ProgramVersion#MEMORY}. */
   public static final String PROGRAM = "kafka-k3s/program-version";
 
@@ -37,6 +40,9 @@ public final class VersionAnnotations {
       add(object, DEFAULTS, versions.level());
       if (versions.initialLevel() != versions.level()) {
         add(object, FORMED_WITH, versions.initialLevel());
+      }
+      if (!versions.hasAgent()) {
+        Annotations.addIfAbsent(object, AGENT, "false");
       }
     }
     if (versions.volumes() != VolumeVersion.FIRST

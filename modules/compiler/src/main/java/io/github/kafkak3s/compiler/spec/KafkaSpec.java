@@ -37,7 +37,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "true",
       "Whether controllers with empty disks may form a new cluster. If false, they can still join"
           + " a running cluster but never start a new one, even if all disks are lost. Before"
-          + " Kafka 4.1, set it to false once the cluster has formed; otherwise two of three"
+          + " Kafka 4.1, or without the agent, set it to false once the cluster has formed; otherwise two of three"
           + " controllers, if their disks are empty, could elect a leader and erase the metadata."
           + " If a pool has only brokers, set it to false on later versions too.");
   public static final Field<KafkaSpec, List<Located<String>>> REFORMAT = SECTION_TYPE.optional(
@@ -46,7 +46,7 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       List.of(),
       "none",
       "The pods that may format an empty disk even though `bootstrap` is false. Only needed"
-          + " before Kafka 4.1.");
+          + " before Kafka 4.1, or without the agent.");
   public static final Field<KafkaSpec, String> CLUSTER_DOMAIN = SECTION_TYPE.optional(
       "clusterDomain",
       FieldTypes.DNS_NAME,
@@ -73,7 +73,22 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       ValueTypes.text(),
       "none",
       "An arbitrary string. Changing it triggers a rolling restart of all pods, like `kubectl"
-          + " rollout restart` but through a Git commit.");
+          + " rollout restart` but through a Git commit. It upgrades nothing.");
+  public static final Field<KafkaSpec, Boolean> AUTOMATIC_UPGRADES = SECTION_TYPE.optional(
+      "automaticUpgrades",
+      ValueTypes.bool(),
+      true,
+      "true",
+      "Whether `generate` upgrades the programs and pod defaults that a change restarts anyway. If"
+          + " false, only the goal `upgrade` does.");
+  public static final Field<KafkaSpec, Boolean> AGENT = SECTION_TYPE.optional(
+      "agent",
+      ValueTypes.bool(),
+      true,
+      "true",
+      "Whether the plugin's agent runs in Kafka's JVM. If false, the pods run unmodified Kafka, and"
+          + " some failures lose records or need an administrator. Changing this field restarts the"
+          + " pods.");
   public static final Field<KafkaSpec, Boolean> AUTOMATIC_RECOVERY = SECTION_TYPE.optional(
       "automaticRecovery",
       ValueTypes.bool(),

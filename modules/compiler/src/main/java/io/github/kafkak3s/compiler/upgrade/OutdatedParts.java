@@ -33,8 +33,10 @@ public record OutdatedParts(Cluster cluster) {
         .toList();
   }
 
+  /** Returns whether the defaults version or the agent is outdated. Both need a restart. */
   public boolean hasOlderPodDefaults() {
-    return Upgrades.isOutdated(cluster.versions(), Part.PODS);
+    return Upgrades.isOutdated(cluster.versions(), Part.PODS)
+        || Upgrades.hasAgentUpdate(cluster.versions());
   }
 
   /** Returns one sentence for each known bug that can affect this cluster's access or records. */
@@ -63,7 +65,8 @@ public record OutdatedParts(Cluster cluster) {
 
   private Stream<Feature> missingFeatures(Set<Part> parts) {
     return Stream.of(Feature.values())
-        .filter(feature -> parts.contains(feature.part()) && !cluster.has(feature))
+        .filter(feature -> parts.contains(feature.part()) && cluster.versions().predates(feature))
+        .filter(cluster.versions()::allows)
         .filter(feature -> uses(feature.part()) && needs(feature));
   }
 
@@ -147,6 +150,10 @@ public record OutdatedParts(Cluster cluster) {
           START_PROGRESS,
           TRAFFIC_METRICS,
           SMALL_SEGMENTS,
+          EXIT_ON_OUT_OF_MEMORY,
+          OPTIONAL_AGENT,
+          AGENT_DIGEST,
+          ALL_PROVISIONED_FIELDS,
           PROVISIONER_DEPLOYMENT,
           REPLICA_MOVES,
           PROVISIONER_LIVENESS,

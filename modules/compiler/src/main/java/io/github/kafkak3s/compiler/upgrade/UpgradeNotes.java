@@ -24,7 +24,8 @@ public final class UpgradeNotes {
   public static List<String> recommendations(Cluster cluster) {
     UpgradeNotes selected = new UpgradeNotes(cluster);
     selected.addUnsetFields();
-    if (!cluster.has(Feature.LIVE_READINESS) || !cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
+    if (cluster.versions().predates(Feature.LIVE_READINESS)
+        || cluster.versions().predates(Feature.CONTINUOUS_PROVISIONER)) {
       selected.addProjectSetup();
     }
     return selected.notes;
@@ -34,7 +35,7 @@ public final class UpgradeNotes {
   public static List<String> limitations(Cluster cluster) {
     UpgradeNotes selected = new UpgradeNotes(cluster);
     selected.notes.addAll(new OutdatedParts(cluster).bugsOf(Set.of(Part.PODS)));
-    if (!cluster.has(Feature.UNATTENDED_DISK_REPLACEMENT)
+    if (cluster.versions().predates(Feature.UNATTENDED_DISK_REPLACEMENT)
         && cluster.controllers().size() > 1) {
       selected.addDiskReplacement();
     }
@@ -86,7 +87,8 @@ public final class UpgradeNotes {
             .anyMatch(exposure -> exposure.type() == ExposureType.TLS_ROUTE),
         "Set asDefault on Traefik's entry points web and websecure (docs/external-access.md).");
     addIf(
-        !cluster.has(Feature.PROGRAM_CONFIG_MAPS) && cluster.brokers().size() > 1,
+        cluster.versions().predates(Feature.PROGRAM_CONFIG_MAPS)
+            && cluster.brokers().size() > 1,
         "If a broker that you added earlier has no replicas, drain it in one commit, and cancel the drain in the next (docs/scaling.md#remove-brokers).");
   }
 

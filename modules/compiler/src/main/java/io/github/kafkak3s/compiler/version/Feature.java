@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /**
  * The table of the differences between versions. A feature belongs to the version that introduced
  * it, and to all later versions. A row can also describe the feature's effect, for the plan, and
- * the known bug of the earlier versions, for {@code upgrade}.
+ * the known bug of the earlier versions, for {@code upgrade}. A cluster with {@code agent: false}
+ * lacks the features whose rows start with {@code agent}.
  */
 public enum Feature {
   STABLE_ANTI_AFFINITY(pods(Level.STABLE_ANTI_AFFINITY)
@@ -31,15 +32,15 @@ public enum Feature {
       .fixes(
           "Readiness checks only the port, so rolling updates do not wait for in-sync replicas.")),
   READINESS_AGENT(
-      pods(Level.READINESS_AGENT)
+      agent(Level.READINESS_AGENT)
           .effect(
               "The readiness probe no longer starts a JVM, and works with any number of topics.")
           .fixes(
               "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.")),
-  FORMAT_GUARD(pods(Level.READINESS_AGENT)),
+  FORMAT_GUARD(agent(Level.READINESS_AGENT)),
   NO_READINESS_SCRIPT(newClusters(Level.READINESS_AGENT)),
   CERTIFICATE_RELOAD(
-      pods(Level.CERTIFICATE_RELOAD)
+      agent(Level.CERTIFICATE_RELOAD)
           .effect("Kafka loads a renewed certificate without a restart.")
           .fixes(
               "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.")),
@@ -49,9 +50,9 @@ public enum Feature {
       .fixes(
           "A container that restarts during a rolling update gets the new configuration early.")),
   APPENDED_PATCH_VARIABLES(pods(Level.CERTIFICATE_RELOAD)),
-  UNATTENDED_DISK_REPLACEMENT(pods(Level.CERTIFICATE_RELOAD)),
+  UNATTENDED_DISK_REPLACEMENT(agent(Level.CERTIFICATE_RELOAD)),
   PROGRAM_CONFIG_MAPS(
-      pods(Level.PROGRAM_CONFIG_MAPS)
+      agent(Level.PROGRAM_CONFIG_MAPS)
           .effect(
               "The plugin's helper program node.jar has a ConfigMap of its own, which shows its SHA-256.")),
   HOST_NETWORK_CLIENTS(pods(Level.PROGRAM_CONFIG_MAPS)
@@ -60,10 +61,10 @@ public enum Feature {
   AGGREGATED_CERTIFICATE_ALERT(pods(Level.PROGRAM_CONFIG_MAPS)
       .effect("The certificate alert keeps firing when the exporter pod is replaced.")
       .fixes("The certificate alert resets when the exporter pod is replaced.")),
-  LIVE_READINESS(pods(Level.LIVE_READINESS)
+  LIVE_READINESS(agent(Level.LIVE_READINESS)
       .effect("A broker or controller that falls behind becomes unready.")
       .fixes("A broker that falls behind stays ready.")),
-  READINESS_AGENT_IN_EVERY_POD(pods(Level.LIVE_READINESS)
+  READINESS_AGENT_IN_EVERY_POD(agent(Level.LIVE_READINESS)
       .fixes("A dedicated controller is ready as soon as its port is open.")),
   PAUSE_BETWEEN_RESTARTS(pods(Level.LIVE_READINESS)
       .fixes("Pods restart only 10 s apart, so clients can wait for an outdated IP address.")),
@@ -78,15 +79,16 @@ public enum Feature {
           .effect("Brokers limit client connections (docs/faulty-clients.md).")
           .fixes(
               "One application that leaks connections or producers can fill the heaps of all brokers.")),
-  RESERVED_TOKEN_NAMES(pods(Level.OVERLOAD_PROTECTION)
+  RESERVED_TOKEN_NAMES(agent(Level.OVERLOAD_PROTECTION)
       .effect("Brokers reject OAuth tokens that have their own name.")
       .fixes("With OAuth, a token for the user CN=<cluster> has full access.")),
-  JVM_RECOVERY(pods(Level.OVERLOAD_PROTECTION)
+  EXIT_ON_OUT_OF_MEMORY(pods(Level.OVERLOAD_PROTECTION)),
+  JVM_RECOVERY(agent(Level.OVERLOAD_PROTECTION)
       .effect("Kafka restarts if its JVM is out of memory or frozen.")
       .fixes("A broker that is out of memory or frozen is not restarted.")),
-  USAGE_METRICS(pods(Level.OVERLOAD_PROTECTION)
+  USAGE_METRICS(agent(Level.OVERLOAD_PROTECTION)
       .effect("Kafka pods report their heap and disk usage to the status goal and to Prometheus.")),
-  NEW_DISK_GUARD(pods(Level.DISK_FAILURES)
+  NEW_DISK_GUARD(agent(Level.DISK_FAILURES)
       .protects(Concern.RECORDS)
       .effect("A broker with an empty disk waits until other brokers lead its partitions.")
       .fixes("After a power cut, one broker with an empty disk can erase all other replicas.")),
@@ -95,11 +97,11 @@ public enum Feature {
           "A power cut no longer damages the files of a new pod. It loses the last 30 seconds of records unless spec.config has log.flush.interval.messages: 1 (docs/power-cut.md).")
       .fixes("A pod may not start after a power cut in its first 30 seconds.")),
   SYNC_BEFORE_ACKNOWLEDGING(newClusters(Level.DISK_FAILURES)),
-  DISK_WATCHDOG(pods(Level.DISK_FAILURES)
+  DISK_WATCHDOG(agent(Level.DISK_FAILURES)
       .effect("A broker whose disk hangs gives up its partitions, and restarts.")
       .fixes("A broker whose disk hangs stays the leader of partitions that accept no writes.")),
   PRODUCER_ID_LIMIT(
-      pods(Level.DISK_FAILURES)
+      agent(Level.DISK_FAILURES)
           .protects(Concern.RECORDS)
           .effect(
               "Idle producers are forgotten early only in a topic whose producer ids threaten the heap. A retry there can then duplicate or lose a record.")
@@ -110,31 +112,31 @@ public enum Feature {
           .effect("A full listener or a stalled upload does not affect the other listeners.")
           .fixes(
               "At max.connections, brokers disconnect working clients, and stalled uploads can stop replication.")),
-  PEER_ADDRESSES(pods(Level.DNS_OUTAGES)
+  PEER_ADDRESSES(agent(Level.DNS_OUTAGES)
       .protects(Concern.AVAILABILITY)
       .effect("Running Kafka nodes reach each other while DNS is down.")
       .fixes("Losing the Kubernetes node that runs CoreDNS can stop all writes.")),
   ELECTION_EVIDENCE(
-      pods(Level.DNS_OUTAGES)
+      agent(Level.DNS_OUTAGES)
           .protects(Concern.RECORDS)
           .effect(
               "Brokers elect a leader only with evidence from the time when its records were written.")
           .fixes(
               "An automatic election can discard records. Until this is fixed, do not change min.insync.replicas or the flush settings while partitions are offline or lack in-sync replicas.")),
   WATCHDOG_CHECKS_PARTITIONS(
-      pods(Level.DNS_OUTAGES)
+      agent(Level.DNS_OUTAGES)
           .effect(
               "A broker whose disk hangs keeps running if no other broker can lead its partitions.")
           .fixes(
               "The disk watchdog can shut down the only in-sync broker, and stops working after brokers are removed.")),
   ABILITIES_IN_JAR_HEADERS(pods(Level.DNS_OUTAGES)),
-  BOUNDED_EARLY_SEGMENTS(pods(Level.DNS_OUTAGES)
+  BOUNDED_EARLY_SEGMENTS(agent(Level.DNS_OUTAGES)
       .effect("A flood of producers creates a limited number of segments.")
       .fixes("A long flood of producers creates segments without limit.")),
 
   EXPORTER_TOLERATIONS(pods(Level.DNS_OUTAGES)
       .fixes("The metrics exporter does not get the tolerations of the brokers.")),
-  LOG_COMPARISON(pods(Level.PARTIAL_FAILURES)
+  LOG_COMPARISON(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.RECORDS)
       .effect("After an outage, a replica does not lead if another replica has more records.")
       .fixes("After a power cut, one damaged or old disk can erase records on all replicas.")),
@@ -144,58 +146,63 @@ public enum Feature {
       .fixes(
           "A power cut can zero a time index, after which retention deletes its segment early.")),
   TRANSACTION_MARKERS(
-      pods(Level.PARTIAL_FAILURES)
+      agent(Level.PARTIAL_FAILURES)
           .protects(Concern.RECORDS)
           .effect(
               "A transaction that ends while a partition is offline also ends in that partition.")
           .fixes(
               "If a transaction ends while a partition is offline, Kafka can commit or abort only part of it.")),
   DISK_LINEAGE(
-      pods(Level.PARTIAL_FAILURES)
+      agent(Level.PARTIAL_FAILURES)
           .effect("A disk from another installation of the cluster does not join.")
           .fixes(
               "Disks from two installations of the cluster can join, and overwrite each other's metadata.")),
-  SCRUBBING(pods(Level.PARTIAL_FAILURES)
+  SCRUBBING(agent(Level.PARTIAL_FAILURES)
       .effect("Kafka nodes verify their log files every week (docs/damaged-disks.md).")
       .fixes("A damaged segment goes unnoticed, and can spread to new replicas.")),
-  PEER_CHECKS(pods(Level.PARTIAL_FAILURES)
+  PEER_CHECKS(agent(Level.PARTIAL_FAILURES)
       .effect("Kafka nodes measure the pod network and each other's clocks.")),
-  CLOCK_AHEAD_GUARD(pods(Level.PARTIAL_FAILURES)
+  CLOCK_AHEAD_GUARD(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.RECORDS)
       .effect(
           "A broker whose clock is far ahead of the other Kafka nodes does not run (docs/clocks.md).")
       .fixes("One broker whose clock is far ahead can delete records on all replicas.")),
-  CLOCK_STEP_RESTART(pods(Level.PARTIAL_FAILURES)
+  CLOCK_STEP_RESTART(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.AVAILABILITY)
       .effect(
           "Kafka restarts after its clock has stepped back, unless spec.automaticRecovery is false.")
       .fixes("After a controller's clock steps back, the quorum may not fail over.")),
-  OPTIONAL_RECOVERY(pods(Level.PARTIAL_FAILURES)),
-  AGENT_HEALTH(pods(Level.AGENT_HEALTH)
+  OPTIONAL_RECOVERY(agent(Level.PARTIAL_FAILURES)),
+  AGENT_HEALTH(agent(Level.AGENT_HEALTH)
       .effect("The agent in the Kafka pods reports its own failures.")
       .fixes("A task of the agent can fail unnoticed.")),
-  LOSS_WITHOUT_SYNCING(pods(Level.AGENT_HEALTH)
+  LOSS_WITHOUT_SYNCING(agent(Level.AGENT_HEALTH)
       .protects(Concern.RECORDS)
       .effect(
           "A broker that has lost committed records waits for the other replicas, also if its topics do not sync. If a node stays off after a power cut, it waits for you (docs/agent.md#holds).")
       .fixes("In a topic that does not sync, one damaged disk can erase records on all replicas.")),
-  LIMITED_HOLDS(pods(Level.AGENT_HEALTH)
+  LIMITED_HOLDS(agent(Level.AGENT_HEALTH)
       .protects(Concern.AVAILABILITY)
       .effect("A broker that has lost no records waits for its peers for at most a minute.")
       .fixes(
           "After an outage, intact brokers can wait for as long as another one loads its logs.")),
-  SPACE_GUARD(pods(Level.AGENT_HEALTH)
+  SPACE_GUARD(agent(Level.AGENT_HEALTH)
       .protects(Concern.AVAILABILITY)
       .effect(
           "Brokers reject writes before their disks are full, unless spec.rejectWritesOnFullDisks is false.")
       .fixes("One application that writes too much can fill the disks and stop all brokers.")),
-  START_PROGRESS(pods(Level.AGENT_HEALTH)
+  START_PROGRESS(agent(Level.AGENT_HEALTH)
       .effect(
           "The startup probe waits for as long as log recovery makes progress. A start without progress is restarted after 15 minutes.")
       .fixes("On a slow disk, the startup probe can kill log recovery again and again.")),
-  TRAFFIC_METRICS(pods(Level.AGENT_HEALTH)
+  TRAFFIC_METRICS(agent(Level.AGENT_HEALTH)
       .effect("Brokers report their throughput and latency to the status goal and to Prometheus.")),
   SMALL_SEGMENTS(newClusters(Level.AGENT_HEALTH)),
+  OPTIONAL_AGENT(pods(Level.OPTIONAL_AGENT)),
+  AGENT_DIGEST(
+      agent(Level.OPTIONAL_AGENT)
+          .effect(
+              "The pod template has the agent's digest, so that an update of the agent reaches the pods.")),
 
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
@@ -234,6 +241,8 @@ public enum Feature {
           .effect("postpones stricter durability settings while replicas are missing")
           .fixes(
               "The old provisioner can raise min.insync.replicas during an outage, after which an automatic election can discard records.")),
+  /** The provisioner supports every field of kafka.yaml, so that no edit requires an upgrade. */
+  ALL_PROVISIONED_FIELDS(provisioner(ProgramVersion.REMEMBERED_PEERS)),
 
   SIMULTANEOUS_BACKUPS(
       backup(ProgramVersion.ONE_PASS).effect("backs up all brokers at the same time")),
@@ -285,21 +294,26 @@ public enum Feature {
   }
 
   private record Row(
-      Part part, Version since, Concern concern, Optional<String> effect, Optional<String> bug) {
+      Part part,
+      Version since,
+      boolean needsAgent,
+      Concern concern,
+      Optional<String> effect,
+      Optional<String> bug) {
     Row(Part part, Version since) {
-      this(part, since, Concern.OTHER, Optional.empty(), Optional.empty());
+      this(part, since, false, Concern.OTHER, Optional.empty(), Optional.empty());
     }
 
     Row protects(Concern subject) {
-      return new Row(part, since, subject, effect, bug);
+      return new Row(part, since, needsAgent, subject, effect, bug);
     }
 
     Row effect(String text) {
-      return new Row(part, since, concern, Optional.of(text), bug);
+      return new Row(part, since, needsAgent, concern, Optional.of(text), bug);
     }
 
     Row fixes(String text) {
-      return new Row(part, since, concern, effect, Optional.of(text));
+      return new Row(part, since, needsAgent, concern, effect, Optional.of(text));
     }
   }
 
@@ -311,6 +325,11 @@ public enum Feature {
 
   private static Row pods(Level since) {
     return new Row(Part.PODS, since);
+  }
+
+  /** Starts the row of a feature of the Kafka pods that needs {@code node.jar}. */
+  private static Row agent(Level since) {
+    return new Row(Part.PODS, since, true, Concern.OTHER, Optional.empty(), Optional.empty());
   }
 
   /** Starts the row of a default that must never reach a running cluster, such as a size limit. */
@@ -353,6 +372,10 @@ public enum Feature {
 
   public Part part() {
     return row.part();
+  }
+
+  public boolean needsAgent() {
+    return row.needsAgent();
   }
 
   public Concern concern() {

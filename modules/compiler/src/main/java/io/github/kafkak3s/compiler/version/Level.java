@@ -17,7 +17,8 @@ public enum Level implements Version {
   DISK_FAILURES(11),
   DNS_OUTAGES(12),
   PARTIAL_FAILURES(13),
-  AGENT_HEALTH(14);
+  AGENT_HEALTH(14),
+  OPTIONAL_AGENT(15);
 
   private final int number;
 

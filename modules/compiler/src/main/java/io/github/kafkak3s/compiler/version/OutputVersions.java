@@ -14,6 +14,7 @@ import java.util.Map;
  * @param releasedJars the committed jars that the bundle keeps instead of the plugin's own jars
  * @param hasEarlyFormatGuard whether the bundle adopts {@link Feature#FORMAT_GUARD} as soon as that
  *     restarts no pod
+ * @param hasAgent whether the Kafka pods may run {@code node.jar}
  */
 public record OutputVersions(
     Level level,
@@ -22,9 +23,32 @@ public record OutputVersions(
     AdmissionPolicyVersion admissionPolicy,
     VolumeVersion volumes,
     Map<BundledProgram, ReleasedProgram> releasedJars,
-    boolean hasEarlyFormatGuard) {
+    boolean hasEarlyFormatGuard,
+    boolean hasAgent) {
   public boolean has(Feature feature) {
-    return feature.isIn(of(feature.part()));
+    return !predates(feature) && allows(feature);
+  }
+
+  /** Returns whether a feature came with a later version. */
+  public boolean predates(Feature feature) {
+    return !feature.isIn(of(feature.part()));
+  }
+
+  /** Returns false for a feature that no upgrade would bring, because it needs the agent. */
+  public boolean allows(Feature feature) {
+    return hasAgent || !feature.needsAgent();
+  }
+
+  public OutputVersions withAgent(boolean isEnabled) {
+    return new OutputVersions(
+        level,
+        initialLevel,
+        provisioner,
+        admissionPolicy,
+        volumes,
+        releasedJars,
+        hasEarlyFormatGuard,
+        isEnabled);
   }
 
   /** Returns the version of a part. For a missing part, returns the version that it would get. */
@@ -53,13 +77,14 @@ public record OutputVersions(
     if (kept != null) {
       return kept.jars();
     }
-    boolean isEmbedded = program == BundledProgram.NODE && !has(Feature.PROGRAM_CONFIG_MAPS);
+    boolean isEmbedded = program == BundledProgram.NODE && predates(Feature.PROGRAM_CONFIG_MAPS);
     return isEmbedded ? List.of(BundledProgram.embeddedNodeJar()) : program.jars();
   }
 
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
   public boolean detectsBootstrapAutomatically(KafkaRelease release) {
     return has(hasEarlyFormatGuard ? Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM : Feature.FORMAT_GUARD)
+        && allows(Feature.FORMAT_GUARD)
         && release.isAtLeast(KafkaReleases.Threshold.GUARDED_FORMAT);
   }
 }

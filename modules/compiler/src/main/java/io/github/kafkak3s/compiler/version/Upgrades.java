@@ -22,6 +22,7 @@ public final class Upgrades {
         last(AdmissionPolicyVersion.values()),
         last(VolumeVersion.values()),
         Map.of(),
+        true,
         true);
   }
 
@@ -31,6 +32,11 @@ public final class Upgrades {
 
   public static boolean isOutdated(OutputVersions versions, Part part) {
     return !versions.of(part).equals(NEWEST.of(part));
+  }
+
+  /** Returns whether the plugin has a newer agent that needs no newer defaults version. */
+  public static boolean hasAgentUpdate(OutputVersions versions) {
+    return versions.has(Feature.AGENT_DIGEST) && isOutdated(versions, Part.NODE_JAR);
   }
 
   /**
@@ -53,7 +59,7 @@ public final class Upgrades {
         : upgrade(from, next, Set.of(Part.NODE_JAR));
   }
 
-  /** Upgrades parts other than the Kafka pods, and keeps the defaults version. */
+  /** Upgrades some parts, and keeps the defaults version. */
   public static OutputVersions toNewest(OutputVersions from, Part... parts) {
     return upgrade(from, from.level(), Set.of(parts));
   }
@@ -66,7 +72,8 @@ public final class Upgrades {
         from.admissionPolicy(),
         from.volumes(),
         from.releasedJars(),
-        true);
+        true,
+        from.hasAgent());
   }
 
   private static OutputVersions upgrade(OutputVersions from, Level level, Set<Part> parts) {
@@ -79,7 +86,8 @@ public final class Upgrades {
         parts.contains(Part.ADMISSION_POLICY) ? NEWEST.admissionPolicy() : from.admissionPolicy(),
         parts.contains(Part.DECLARED_VOLUMES) ? NEWEST.volumes() : from.volumes(),
         Map.copyOf(kept),
-        from.hasEarlyFormatGuard());
+        from.hasEarlyFormatGuard(),
+        from.hasAgent());
   }
 
   private static <T> T last(T[] versions) {

@@ -142,6 +142,7 @@ class LargeProgramTest {
         AdmissionPolicyVersion.THIRD,
         VolumeVersion.SECOND,
         Map.of(BundledProgram.PROVISION, new ReleasedProgram(ProgramVersion.MEMORY, jars)),
+        true,
         true);
     Cluster cluster = ClusterResolver.resolve(
             file, versions, new OptionCatalogues(), new Findings(), new ArrayList<>())

@@ -74,9 +74,12 @@ class EveryFieldTest {
       // These fields share KAFKA_OPTS with jvmOptions, to which findings point.
       "spec.automaticRecovery",
       "spec.rejectWritesOnFullDisks",
+      // This field only affects a committed bundle.
+      "spec.automaticUpgrades",
       // This field adds fixed labels to all pods.
       "spec.serviceMesh",
       // These fields control which objects, pods, volumes or ports exist.
+      "spec.agent",
       "spec.stopped",
       "spec.validatingAdmissionPolicy",
       "spec.extraManifests",

@@ -30,15 +30,6 @@ class ReleasedJarsTest {
     }
   }
 
-  @Test
-  void changedNodeJarHasAnUnreleasedDefaultsVersion() {
-    boolean isJarReleased = ReleasedJars.DIGESTS.containsValue(digestsOf(BundledProgram.NODE));
-    boolean isLevelReleased = ReleasedJars.DIGESTS.keySet().stream()
-        .anyMatch(release -> release.newestLevel() == Upgrades.NEWEST.level());
-
-    assertTrue(isJarReleased || !isLevelReleased, "node.jar has changed. Add a constant to Level");
-  }
-
   /** Defaults versions are compared both by their numbers and by their order. */
   @Test
   void defaultsVersionsAreNumberedInTheirOrder() {

@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 
 /**
  * The readiness probe script that waits until a broker's replicas are in sync. Bundles generated
- * with defaults version 5 use it. The script needs {@code POD_NAME} and a POSIX shell with
- * {@code sed}, {@code grep}, {@code tr} and {@code tail}, which both supported images provide.
+ * without the agent, or with defaults version 5, use it. The script needs {@code POD_NAME} and a
+ * POSIX shell with {@code sed}, {@code grep}, {@code tr} and {@code tail}, which both supported
+ * images provide.
  *
  * @param configDirectory the directory that contains {@code <pod>.properties}
  * @param scratchDirectory a writable directory
@@ -20,6 +21,12 @@ public record InSyncScript(
     String configDirectory, String scratchDirectory, String processStatFile, String topicsCommand) {
   /** The script's ConfigMap key and file name. */
   public static final String FILE_NAME = "in-sync.sh";
+
+  /**
+   * The non-heap memory that a pod needs in order to run the script, in MiB. The broker was
+   * measured at 150 MiB and the tool at 90 MiB. With less memory, the container may be OOMKilled.
+   */
+  public static final int MIN_NON_HEAP_MEBIBYTES = 256;
 
   private static final String TEMPLATE = Resources.readText(InSyncScript.class, FILE_NAME);
 

@@ -4,7 +4,7 @@ package io.github.kafkak3s.faults.schedule;
 public enum Action implements Verb {
   REPAIR(NODES),
   BOOT(NODES),
-  COMMIT("rolling-update|new-topic|revert|upgrade|edits|advice"),
+  COMMIT("rolling-update|new-topic|revert|upgrade|edits|restarting-edits|advice"),
   SLEEP(DURATION),
   AWAIT_WRITES(""),
   AWAIT_IN_SYNC(NODES),

@@ -35,6 +35,8 @@ public record Schedule(
   /** The name of the default cluster, which is the one in docs/production.md. */
   public static final String CHECKLIST = "checklist";
 
+  private static final String WITHOUT_AGENT = "+no-agent";
+  private static final Pattern CONDITIONAL_LINE = Pattern.compile("\\[(agent|no-agent)] (.+)");
   private static final Pattern EXPECT = Pattern.compile("(expect|allow) ([a-z]+) ~ (.+)");
 
   /**
@@ -77,11 +79,18 @@ public record Schedule(
         .toList();
   }
 
-  /** Loads a schedule by its name, by a seed such as {@code seed-7}, or by the path of a file. */
+  /**
+   * Loads a schedule by its name, by a seed such as {@code seed-7}, or by the path of a file. After
+   * a name or a path, {@code +no-agent} adds that variant.
+   */
   public static Schedule load(String name) throws IOException {
     Optional<Seed> seed = Seed.parse(name);
     if (seed.isPresent()) {
       return parse(name, "# " + name + "\n" + RandomSchedule.generate(seed.get()));
+    }
+    if (name.endsWith(WITHOUT_AGENT)) {
+      Schedule base = load(name.substring(0, name.length() - WITHOUT_AGENT.length()));
+      return parse(base.name() + WITHOUT_AGENT, "variant no-agent\n" + base.text());
     }
     if (names().contains(name)) {
       return parse(name, Files.readString(DIRECTORY.resolve(name + ".txt")));
@@ -94,12 +103,23 @@ public record Schedule(
     return parse(file.getFileName().toString(), Files.readString(file));
   }
 
+  /** Removes the prefix of a conditional line, or empties the line if it does not apply. */
+  private static String resolveCondition(String line, Set<Variant> variants) {
+    Matcher conditional = CONDITIONAL_LINE.matcher(line);
+    if (!conditional.matches()) {
+      return line;
+    }
+    String mode = variants.contains(Variant.NO_AGENT) ? "no-agent" : "agent";
+    return conditional.group(1).equals(mode) ? conditional.group(2) : "";
+  }
+
   public static Schedule parse(String name, String text) {
     String cluster = CHECKLIST;
     Set<Variant> variants = EnumSet.noneOf(Variant.class);
     List<Expected> expected = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
-    for (String line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+    for (String written : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
+      String line = resolveCondition(written, variants);
       Matcher expect = EXPECT.matcher(line);
       if (line.startsWith("cluster ")) {
         cluster = line.substring("cluster ".length()).strip();

@@ -21,7 +21,9 @@ public enum Variant {
   /** The brokers have the default resources, with half the memory. */
   DEFAULT_RESOURCES,
   /** The volumes share the kubelet's file system, and Kafka applies retention within seconds. */
-  SHARED_DISK;
+  SHARED_DISK,
+  /** The cluster has {@code agent: false}, and gets {@code bootstrap: false} once it has formed. */
+  NO_AGENT;
 
   /** The variants that a seed chooses from. Most disk faults do not hit a shared disk. */
   static final List<Variant> RANDOM =

@@ -1,0 +1,97 @@
+package io.github.kafkak3s.compiler.cluster;
+
+import io.github.kafkak3s.compiler.spec.BackupSpec;
+import io.github.kafkak3s.compiler.spec.Field;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Rule;
+import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.manifests.nodes.InSyncScript;
+import java.util.List;
+
+/** Rejects the fields of kafka.yaml that cannot work with {@code agent: false}. */
+record AgentChecks(Cluster cluster, Findings findings) {
+  private static final Rule NEEDS_AGENT = RuleTable.rule("KK0021");
+  private static final String ENABLE_AGENT = "set \"agent: true\"";
+
+  void check() {
+    checkSwitch(
+        KafkaSpec.AUTOMATIC_RECOVERY,
+        Feature.OPTIONAL_RECOVERY,
+        "A hung disk or an offline partition then waits for an administrator");
+    checkSwitch(
+        KafkaSpec.REJECT_WRITES_ON_FULL_DISKS,
+        Feature.SPACE_GUARD,
+        "A broker then exits when its disk is full");
+    checkTokenValidator();
+    cluster.backup().ifPresent(this::checkAutomaticRestore);
+    cluster.pools().stream().filter(cluster::probesWithKafkaTool).forEach(this::checkProbeMemory);
+  }
+
+  private void checkSwitch(Field<KafkaSpec, Boolean> field, Feature feature, String cost) {
+    Located<Boolean> written = cluster.spec().get(field);
+    if (written.isExplicit() && written.value() && !cluster.versions().allows(feature)) {
+      findings.add(
+          NEEDS_AGENT,
+          written.location(),
+          "\"%s: true\" needs the agent, but spec.agent is false".formatted(field.name()),
+          "%s, or remove %s. %s".formatted(ENABLE_AGENT, field.name(), cost));
+    }
+  }
+
+  private void checkTokenValidator() {
+    if (cluster.versions().allows(Feature.RESERVED_TOKEN_NAMES)) {
+      return;
+    }
+    List<String> properties = cluster.pools().stream()
+        .flatMap(pool -> SecurityOptions.propertiesWithKafkasValidator(cluster, pool).stream())
+        .distinct()
+        .toList();
+    if (!properties.isEmpty()) {
+      findings.add(
+          NEEDS_AGENT,
+          cluster.spec().get(KafkaSpec.AGENT).location(),
+          "OAuth needs the agent. Kafka's own validator accepts a token for the brokers' name, CN=%s, which has full access"
+              .formatted(cluster.name()),
+          "%s, or set %s in spec.config to a validator in your image that rejects this name"
+              .formatted(ENABLE_AGENT, Texts.joinWithAnd(properties)));
+    }
+  }
+
+  private void checkAutomaticRestore(Backup backup) {
+    if (backup.restoresAutomatically() && needsAgentToStayBootstrapping(cluster)) {
+      findings.add(
+          NEEDS_AGENT,
+          backup.spec().get(BackupSpec.WHEN_LOST).location(),
+          "\"whenLost: restore\" needs the agent. It lets controllers start with empty disks, and only the agent keeps them from erasing the metadata of a surviving controller",
+          ENABLE_AGENT
+              + ", or set \"whenLost: wait\". A lost cluster then stays down until you restore it (docs/backup.md#restore-a-lost-cluster)");
+    }
+  }
+
+  /**
+   * Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent.
+   */
+  static boolean needsAgentToStayBootstrapping(Cluster cluster) {
+    return !cluster.versions().allows(Feature.FORMAT_GUARD)
+        && cluster.controllers().size() > 1;
+  }
+
+  private void checkProbeMemory(Pool pool) {
+    long available = pool.resources().nonHeapMebibytes();
+    int needed = InSyncScript.MIN_NON_HEAP_MEBIBYTES;
+    if (available < needed) {
+      int heap = pool.resources().heapMebibytes();
+      findings.add(
+          NEEDS_AGENT,
+          cluster.spec().value(KafkaSpec.NODE_POOLS).get(pool.name()).location(),
+          "node pool %s has %s MiB of memory outside the heap, but needs %s MiB. Without the agent, the readiness probe starts a second JVM, so Kafka could be OOMKilled"
+              .formatted(pool.name(), available, needed),
+          "set the pool's heap to %sm and its resources.limits.memory to at least %sMi, or %s"
+              .formatted(heap, heap + needed, ENABLE_AGENT));
+    }
+  }
+}
