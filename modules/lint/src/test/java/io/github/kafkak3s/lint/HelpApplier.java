@@ -43,8 +43,7 @@ final class HelpApplier {
       editForHelpPattern(
           "^add --ignore-formatted to the command$", HelpApplier::addIgnoreFormattedFlag),
       editForHelpPattern(
-          "^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)(?:$|, or add brokers)",
-          HelpApplier::setProperties));
+          "^set ([\\w.]+=\\d+(?:(?:,| and) [\\w.]+=\\d+)*)(?:$|\\. )", HelpApplier::setProperties));
 
   private HelpApplier() {}
 
@@ -82,7 +81,7 @@ final class HelpApplier {
     if (!isVariable && !near.strip().matches("[a-z.]+=.*")) {
       return false;
     }
-    for (String setting : help.group(1).split(" and ")) {
+    for (String setting : help.group(1).split(", | and ")) {
       String option = setting.split("=")[0];
       String value = setting.split("=")[1];
       String start = isVariable ? "- {name: " + option + "," : option + "=";

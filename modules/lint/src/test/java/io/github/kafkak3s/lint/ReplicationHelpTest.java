@@ -55,7 +55,7 @@ class ReplicationHelpTest {
     Cluster follow(Finding finding) {
       Map<String, String> changed = new TreeMap<>(settings);
       SETTING
-          .matcher(finding.help())
+          .matcher(finding.help().replaceFirst("To stay with two brokers.*", ""))
           .results()
           .forEach(each -> changed.put(each.group(1), each.group(2)));
       return new Cluster(finding.help().startsWith("run a third broker") ? 3 : brokers, changed);

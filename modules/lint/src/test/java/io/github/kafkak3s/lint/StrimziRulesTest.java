@@ -60,7 +60,7 @@ class StrimziRulesTest {
       partitions: 3 | ''
       config: {max.message.bytes: 104857600} | ''
       config: {max.message.bytes: 209715200} | KK3017 WARNING topic.yaml
-      replicas: 2, config: {min.insync.replicas: 1} | ''
+      replicas: 2, config: {min.insync.replicas: 1} | KK3504 WARNING topic.yaml
       replicas: 2, config: {min.insync.replicas: "${ISR}"} | ''
       replicas: "${RF}", config: {min.insync.replicas: 3} | ''
       replicas: 2 | KK3501 ERROR topic.yaml
@@ -82,7 +82,7 @@ class StrimziRulesTest {
       3 | 3 | '' | KK3501 ERROR
       2 | 3 | '' | KK3502 ERROR
       1 | 1 | '' | KK3503 ERROR
-      1 | 1 | auto.create.topics.enable: false | KK3503 WARNING
+      1 | 1 | auto.create.topics.enable: false | KK3503 WARNING kafka.yaml, KK3504 WARNING
       3 | 1 | '' | KK3504 WARNING
       3 | 2 | transaction.state.log.min.isr: 3 | KK3505 ERROR
       3 | 2 | offsets.topic.replication.factor: 5 | KK3006 ERROR

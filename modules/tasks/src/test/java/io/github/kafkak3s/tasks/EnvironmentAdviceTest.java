@@ -60,7 +60,7 @@ class EnvironmentAdviceTest {
   @Test
   void advisesLowerReplicationOnlyInSingleBrokerEnvironment() {
     assertEquals(
-        "set replicationFactor to 1 or less, or Kafka rejects the topic (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared"
+        "set replicationFactor to 1 and the topic's min.insync.replicas to 1. An acknowledged record can then be on only one disk. To avoid lowering a value, run 3 brokers (this problem is in the environment \"dev\", so make the change under environments.dev in kafka.yaml. Changing the shared"
             + " spec.topics.orders.replicationFactor would also affect the environment \"prod\")",
         helpTextOfRule(
             "KK3006",

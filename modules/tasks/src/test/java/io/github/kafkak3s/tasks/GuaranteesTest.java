@@ -23,10 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,20 +150,14 @@ class GuaranteesTest {
       throws IOException {
     String help =
         guaranteeFindings(TWO_ZONES + "config: {" + config + "}", guarantee).get(0);
-    Matcher settings =
-        Pattern.compile("set (min.*) to (\\d)\\. Set (.*) to (\\d)$").matcher(help);
-    assertTrue(settings.find(), help);
-    String followed = entries(settings.group(1), settings.group(2))
-        + entries(settings.group(3), settings.group(4));
-
-    assertEquals(Integer.toString(replicas), settings.group(4));
+    Map<String, String> settings = new TreeMap<>();
+    Pattern.compile("([a-z.]+)(?::| to) (\\d)")
+        .matcher(config + help.substring(help.indexOf(" set ")))
+        .results()
+        .forEach(each -> settings.put(each.group(1), each.group(2)));
+    String followed = settings.toString().replace("=", ": ").indent(2);
+    assertEquals(Integer.toString(replicas), settings.get("default.replication.factor"), help);
     assertEquals(List.of(), guaranteeFindings(TWO_ZONES + "config:\n" + followed, guarantee));
-  }
-
-  private static String entries(String names, String value) {
-    return Stream.of(names.split(", | and "))
-        .map(name -> "  " + name + ": " + value + "\n")
-        .collect(Collectors.joining());
   }
 
   @Test
@@ -181,10 +174,7 @@ class GuaranteesTest {
     String help = guaranteeFindings(cluster + "topics: {loans: {replicationFactor: 3}}", guarantee)
         .get(0);
 
-    assertTrue(
-        help.endsWith(
-            "for topic \"loans\", set replicationFactor to 4 and min.insync.replicas to 2"),
-        help);
+    assertTrue(help.endsWith("for topic \"loans\", set replicationFactor to 4"), help);
     assertEquals(
         List.of(),
         guaranteeFindings(cluster + "topics: {loans: {replicationFactor: 4}}", guarantee));

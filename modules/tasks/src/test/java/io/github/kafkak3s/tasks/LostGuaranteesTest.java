@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class LostGuaranteesTest {
       topics: {a: {replicationFactor: 1}, b: {}} | topics: {a: {replicationFactor: 1}, b: {replicationFactor: 1}} | acknowledged records are lost when kafka-0 loses its disk (topic "b")
       topics: {a: {replicationFactor: 3}}; config: {default.replication.factor: 1} | topics: [a]; config: {default.replication.factor: 1} | reads stop when kafka-0 is down (topic "a")
       topics: [a] | topics: {a: {config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
+      '' | topics: {a: {replicationFactor: 2, config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
       '' | automaticRecovery: false | automatic recovery is off
       '' | config: {unclean.leader.election.enable: true} | an out-of-sync replica can become the leader
       '' | nodePools: {kafka: {replicas: 3, spread: none, storage: {size: 50Gi}}} | pods may share a Kubernetes node
@@ -64,6 +66,13 @@ class LostGuaranteesTest {
       """)
   void statesNothingIfNoGuaranteeIsWeaker(String before, String after) throws IOException {
     assertEquals(List.of(), lossesBetween(before, after));
+  }
+
+  @Test
+  void statesNothingIfATopicGetsAFourthReplica() throws IOException {
+    String cluster =
+        "nodePools: {controller: {roles: [controller], firstNodeId: 100, replicas: 5, storage: {size: 10Gi}}, broker: {roles: [broker], firstNodeId: 0, replicas: 4, storage: {size: 10Gi}}}; topics: {a: {replicationFactor: %s}}";
+    assertEquals(List.of(), lossesBetween(cluster.formatted(3), cluster.formatted(4)));
   }
 
   @ParameterizedTest

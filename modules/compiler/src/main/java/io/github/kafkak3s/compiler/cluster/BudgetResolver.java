@@ -11,9 +11,9 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,6 +87,13 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     Rule ofDefaults =
         tightest.replicas().isMinIsrCapped() ? MIN_ISR_ABOVE_FACTOR : NO_SPARE_REPLICA_FOR_WRITES;
     Rule rule = tightest.internal() ? INTERNAL_TOPIC_MIN_ISR : ofDefaults;
+    ReplicationRemedy remedy = pools.stream()
+        .map(Pool::replication)
+        .filter(each -> each.settings().contains(tightest))
+        .findFirst()
+        .orElseThrow()
+        .remedy(Pool.nodesOf(pools, Role.BROKER).size())
+        .limitedTo(List.of(tightest.factorOption()));
     Finding finding = new Finding(
         rule,
         location,
@@ -98,8 +105,8 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
                 tightest.factorOption(),
                 tightest.factor(),
                 tightest.topics()),
-        "set %s to %s".formatted(tightest.minIsrOption(), tightest.factor() - 1));
-    findings.add(finding.withFix(Optional.of(new Fix.Decrement(tightest.minIsrOption()))));
+        remedy.help());
+    findings.add(finding.withFix(remedy.fix(tightest.minIsrOption())));
   }
 
   /**

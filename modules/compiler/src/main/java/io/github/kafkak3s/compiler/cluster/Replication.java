@@ -3,6 +3,9 @@ package io.github.kafkak3s.compiler.cluster;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.ReplicationProperties;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
+import io.github.kafkak3s.core.kafka.ReplicationSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,6 +90,14 @@ public record Replication(List<Setting> settings) {
           parseIntProperty(config, SHARE_MIN_ISR, internalTopicMinIsr(shareFactor, minIsr))));
     }
     return new Replication(List.copyOf(settings));
+  }
+
+  ReplicationRemedy remedy(int brokers) {
+    List<ReplicationProperties> topics = settings.stream()
+        .map(each ->
+            new ReplicationProperties(each.factorOption(), each.minIsrOption(), each.replicas()))
+        .toList();
+    return ReplicationRemedy.of(ReplicationSource.DECLARED_CONFIG, topics, brokers, true);
   }
 
   /** Returns how many replicas each broker holds of a topic with default settings, rounded up. */

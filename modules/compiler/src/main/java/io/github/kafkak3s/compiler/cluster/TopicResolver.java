@@ -12,12 +12,15 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionScope;
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
+import io.github.kafkak3s.core.kafka.ReplicationSource;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.TopicReplication;
 import java.util.ArrayList;
@@ -149,31 +152,25 @@ final class TopicResolver {
             defaults.longValue(Replication.DEFAULT_FACTOR), defaults.longValue(option))),
         brokers,
         true);
+    ReplicationRemedy remedy = replication.remedy(ReplicationSource.DECLARED_TOPIC);
+    SourceLocation minIsrLocation = minIsr == null ? location : minIsr.location();
     replication
         .findTooFewBrokers()
-        .ifPresent(message -> findings.add(
-            TOO_FEW_BROKERS,
-            location,
-            message,
-            "set replicationFactor to %s or less, or Kafka rejects the topic".formatted(brokers)));
+        .ifPresent(
+            message -> findings.add(new Finding(TOO_FEW_BROKERS, location, message, remedy.help())
+                .withConsequence(TopicReplication.TOO_FEW_BROKERS_CONSEQUENCE)));
     replication
         .findMinIsrOne()
-        .ifPresent(message -> findings.add(
-            MIN_ISR_ONE,
-            minIsr.location(),
-            message,
-            "set \"%s: 2\" in the topic's config, so that every acknowledged record is on two disks"
-                .formatted(option)));
+        .ifPresent(
+            message -> findings.add(new Finding(MIN_ISR_ONE, minIsrLocation, message, remedy.help())
+                .withConsequence(TopicReplication.MIN_ISR_ONE_CONSEQUENCE)));
     // A derived budget promises that drains do not block writes. With any other budget, lint warns.
     if (cluster.value(KafkaSpec.BUDGET).kind() == DisruptionBudgetSpec.Kind.AUTO) {
       replication
           .findNoSpareReplica()
           .ifPresent(message -> findings.add(
-              NO_SPARE_REPLICA_FOR_WRITES,
-              minIsr == null ? location : minIsr.location(),
-              message,
-              "set \"%s: %s\" in the topic's config, so that a broker restart does not block writes"
-                  .formatted(option, replication.settings().factor() - 1)));
+              new Finding(NO_SPARE_REPLICA_FOR_WRITES, minIsrLocation, message, remedy.help())
+                  .withConsequence(TopicReplication.NO_SPARE_REPLICA_CONSEQUENCE)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.core.kafka;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +22,12 @@ public record TopicReplication(
     Optional<ReplicaSettings> defaults,
     int brokers,
     boolean hasAllBrokers) {
+  public static final String TOO_FEW_BROKERS_CONSEQUENCE =
+      "Kafka does not create the topic (InvalidReplicationFactorException)";
+  public static final String NO_SPARE_REPLICA_CONSEQUENCE =
+      "every broker restart blocks acks=all writes to the topic";
+  public static final String MIN_ISR_ONE_CONSEQUENCE =
+      "while the followers are out of sync, the leader alone acknowledges writes with acks=all. Those records then exist on only one disk";
 
   /** Returns the effective settings. An unknown value is 0. */
   public ReplicaSettings settings() {
@@ -58,14 +65,26 @@ public record TopicReplication(
   }
 
   /**
-   * Describes a minimum ISR of 1 (KK3504). A topic with two replicas is accepted, because a minimum
-   * of 2 would block its writes at every restart.
+   * Describes a minimum ISR of 1 with several replicas (KK3504). An inherited minimum counts if the
+   * default replication factor is 1, because the defaults alone then do not have this problem.
    */
   public Optional<String> findMinIsrOne() {
-    if (settings().factor() < 3 || ownMinIsr.orElse(0L) != 1) {
+    boolean isCoveredByDefaults =
+        ownMinIsr.isEmpty() && defaults.filter(each -> each.factor() > 1).isPresent();
+    if (settings().factor() < 2
+        || settings().minIsr() != 1
+        || isCoveredByDefaults
+        || hasAllBrokers && brokers == 1) {
       return Optional.empty();
     }
-    return Optional.of("%s has %s replicas, but sets min.insync.replicas to 1"
-        .formatted(name, settings().factor()));
+    String minimum =
+        ownMinIsr.isPresent() ? "sets min.insync.replicas to 1" : "inherits min.insync.replicas=1";
+    return Optional.of("%s has %s replicas, but %s".formatted(name, settings().factor(), minimum));
+  }
+
+  /** Returns the remedy for each of this topic's problems. */
+  public ReplicationRemedy remedy(ReplicationSource source) {
+    return ReplicationRemedy.of(
+        source, List.of(ReplicationProperties.ofTopic(settings())), brokers, hasAllBrokers);
   }
 }

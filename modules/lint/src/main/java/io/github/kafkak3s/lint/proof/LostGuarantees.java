@@ -114,13 +114,25 @@ public final class LostGuarantees {
       describeLoss(
               guarantee,
               before.smallestFailures(was, guarantee),
-              after.smallestFailures(now, guarantee))
+              failuresAfter(was, now, guarantee))
           .ifPresent(sentences::add);
     }
     if (now.minIsr() < was.minIsr() && now.minIsr() < now.replicas()) {
       sentences.add("a write can be acknowledged by %s instead of %s replicas (%s)"
           .formatted(now.minIsr(), was.minIsr(), names));
     }
+  }
+
+  /** More replicas never weaken a topic, so the results for fewer replicas replace unknown ones. */
+  private Map<FailureType, MinimalFailure> failuresAfter(
+      TopicGroup was, TopicGroup now, Capability guarantee) {
+    Map<FailureType, MinimalFailure> failures =
+        new HashMap<>(after.smallestFailures(now, guarantee));
+    if (now.replicas() > was.replicas()
+        && now.replicas() - now.minIsr() >= was.replicas() - was.minIsr()) {
+      after.smallestFailures(was, guarantee).forEach(failures::putIfAbsent);
+    }
+    return failures;
   }
 
   /** Describes only the first weakened type of failure, because the later types follow from it. */

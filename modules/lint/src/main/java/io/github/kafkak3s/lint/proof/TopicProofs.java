@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
@@ -88,31 +89,22 @@ public final class TopicProofs {
   }
 
   /**
-   * Returns the replication settings with which some topics would survive a number of failures on
-   * the existing brokers. The result has the fewest replicas, and then the highest min ISR. A min
-   * ISR is never lowered to 1, because an acknowledged record could then be on a single disk.
+   * Returns whether topics with the given settings would survive a number of failures on the
+   * existing brokers. A failing quorum is ignored, because no replication setting helps it.
    */
-  public Optional<TopicGroup> findReplicationThatSurvives(
-      AffectedComponent affected, Capability guarantee, FailureType failure, int failures) {
-    for (int replicas = affected.replicas(); replicas <= model.countBrokers(); replicas++) {
-      for (int minIsr = affected.minIsr(); minIsr >= Math.min(2, affected.minIsr()); minIsr--) {
-        TopicGroup group = new TopicGroup(affected.description(), replicas, minIsr);
-        MinimalFailure smallest = smallestFailures(group, guarantee).get(failure);
-        // No replication setting helps the quorum, which is reported once the topics survive.
-        if (smallest != null
-            && (smallest.toleratedFailures() >= failures || smallest.cause().isQuorum())) {
-          return Optional.of(group);
-        }
-      }
-    }
-    return Optional.empty();
+  public boolean wouldSurvive(
+      ReplicaSettings settings, Capability guarantee, FailureType failure, int failures) {
+    TopicGroup group = new TopicGroup(
+        TopicGroup.DEFAULT_TOPICS_NAME, (int) settings.factor(), (int) settings.minIsr());
+    MinimalFailure smallest = smallestFailures(group, guarantee).get(failure);
+    return smallest != null
+        && (smallest.toleratedFailures() >= failures || smallest.cause().isQuorum());
   }
 
-  /**
-   * Returns whether the topics are a topic with its own settings, rather than default or internal
-   * topics.
-   */
-  public boolean isDeclaredTopic(AffectedComponent affected) {
-    return declaredTopics.stream().map(TopicGroup::nameOf).anyMatch(affected.description()::equals);
+  /** Returns the affected topic, or empty if default or internal topics are affected. */
+  public Optional<DeclaredTopic> findDeclaredTopic(AffectedComponent affected) {
+    return declaredTopics.stream()
+        .filter(topic -> TopicGroup.nameOf(topic).equals(affected.description()))
+        .findFirst();
   }
 }

@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.lint.Baseline;
 import io.github.kafkak3s.lint.LintReport;
@@ -132,6 +133,9 @@ public record FixTask(Project project, LintOptions options) {
     for (Finding finding : fixed.findings()) {
       log.info(
           "Fixed " + finding.rule().id() + " " + finding.rule().slug() + ": " + finding.message());
+      if (finding.fix().filter(Fix.Decrement.class::isInstance).isPresent()) {
+        log.info("  The fix: " + finding.help());
+      }
     }
     byte[] before = text.get().getBytes(StandardCharsets.UTF_8);
     LineDiff.unifiedDiff(project.paths().displayPath(file), before, "fixed", fixed.text())

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.ReplicationSource;
 import io.github.kafkak3s.core.kafka.TopicReplication;
 import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
@@ -55,7 +56,7 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
     List<FaultTolerance> known = new ArrayList<>();
     for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
       TopicReplication topic = created.replication();
-      if (created.creator() != CreatedTopic.Creator.TOPIC_OPERATOR
+      if (created.source() != ReplicationSource.STRIMZI_TOPIC
           && topic.defaults().isPresent()) {
         addTopicTolerance(cluster.brokers(), topic.name(), topic.settings(), known);
       }

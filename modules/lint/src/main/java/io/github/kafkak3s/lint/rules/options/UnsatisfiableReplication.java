@@ -7,7 +7,10 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
+import io.github.kafkak3s.core.kafka.ReplicationSource;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kafka.TopicReplication;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
@@ -25,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** KK3006: reports a replication factor that exceeds the number of brokers. */
 public final class UnsatisfiableReplication implements ClusterRule {
@@ -60,8 +62,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
           .filter(message -> !hasFallback(created.topic(), bundle, brokers))
           .ifPresent(message -> created
               .report(reporter, created.topic().location(), message)
-              .consequence("Kafka does not create the topic (InvalidReplicationFactorException)")
-              .help(created.factorHelp(brokers) + ", or add brokers"));
+              .consequence(TopicReplication.TOO_FEW_BROKERS_CONSEQUENCE)
+              .help(created.remedy().help()));
     }
     ClusterRule.super.check(bundle, reporter);
   }
@@ -80,9 +82,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                 cluster.brokers().get(0).workload().replicasLocation(),
                 describeBrokerCount(cluster, brokers.get()),
                 reporter)
-            .help("set %s, or add brokers that each have their own node id"
-                .formatted(loweredSettings(
-                    tooMany.keySet(), cluster.brokers().get(0).declaredConfig(), brokers.get())));
+            .help(helpText(tooMany.keySet(), cluster, brokers.get(), reporter.bundle()));
       }
       TieredStorageCheck.checkBrokerCount(cluster, brokers.get(), reporter);
     }
@@ -100,24 +100,31 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (!tooMany.isEmpty()) {
       Reporter.FindingBuilder report = reportFactors(
               tooMany, config.locationForMissingProperty(), describeBrokerCount(brokers), reporter)
-          .help("set %s in spec.kafka.config, or add brokers"
-              .formatted(loweredSettings(tooMany.keySet(), config, brokers)));
+          .help(new ReplicationRemedy(
+                  ReplicationSource.BROKER_CONFIG, ReplicaCounts.propertiesOf(config), brokers)
+              .limitedTo(tooMany.keySet())
+              .help());
       if (tooMany.values().stream().anyMatch(cluster::isRejectedBecauseOf)) {
         report.impact(Impact.CANNOT_RUN).consequence(ReplicaCounts.STRIMZI_REJECTION);
       }
     }
   }
 
-  /** Lists the lowered replication factors, and each minimum ISR that must be lowered with them. */
-  private static String loweredSettings(Set<String> factors, KafkaNodeConfig config, int brokers) {
-    int minIsr = Math.max(1, brokers - 1);
-    Stream<String> minimums = ReplicaCounts.ofAllTopics(config).stream()
-        .filter(counts -> factors.contains(counts.factor().name()) && counts.minInSync() > minIsr)
-        .filter(counts -> brokers > 1 || counts.minIsr().isExplicit())
-        .map(counts -> counts.minIsr().name() + "=" + minIsr);
-    return Stream.concat(factors.stream().map(factor -> factor + "=" + brokers), minimums)
-        .distinct()
-        .collect(Collectors.joining(" and "));
+  private static String helpText(
+      Set<String> factors, KafkaCluster cluster, int brokers, ManifestModel bundle) {
+    if (cluster.brokers().size() > brokers) {
+      return "give each broker its own node id";
+    }
+    KafkaNodeConfig config = cluster.brokers().stream()
+        .map(KafkaNode::declaredConfig)
+        .filter(
+            each -> factors.stream().anyMatch(name -> each.longValue(name).orElse(0L) > brokers))
+        .findFirst()
+        .orElseThrow();
+    return new ReplicationRemedy(
+            ReplicaCounts.sourceOf(bundle), ReplicaCounts.propertiesOf(config), brokers)
+        .limitedTo(factors)
+        .help();
   }
 
   /**

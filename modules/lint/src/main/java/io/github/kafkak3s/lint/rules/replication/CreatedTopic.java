@@ -4,6 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
+import io.github.kafkak3s.core.kafka.ReplicationSource;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.TopicReplication;
 import io.github.kafkak3s.lint.Reporter;
@@ -26,24 +28,9 @@ import java.util.Optional;
  */
 public record CreatedTopic(
     DeclaredTopic topic,
-    Creator creator,
+    ReplicationSource source,
     TopicReplication replication,
     List<KafkaNodeConfig> brokerConfigs) {
-  /** The program that creates a topic. */
-  public enum Creator {
-    PROVISIONER("replicationFactor", "set min.insync.replicas to %s in the topic's config"),
-    SCRIPT("--replication-factor", "create the topic with --config min.insync.replicas=%s"),
-    TOPIC_OPERATOR("spec.replicas", "set min.insync.replicas to %s in spec.config of the topic");
-
-    private final String factorField;
-    private final String minIsrHelp;
-
-    Creator(String factorField, String minIsrHelp) {
-      this.factorField = factorField;
-      this.minIsrHelp = minIsrHelp;
-    }
-  }
-
   /** The known facts about the cluster in which a topic is created. */
   private record Target(
       Optional<ReplicaSettings> defaults,
@@ -70,13 +57,13 @@ public record CreatedTopic(
           List.of(cluster.config()));
     }
 
-    CreatedTopic with(DeclaredTopic topic, Creator creator) {
-      String name = creator == Creator.PROVISIONER
+    CreatedTopic with(DeclaredTopic topic, ReplicationSource source) {
+      String name = source == ReplicationSource.DECLARED_TOPIC
           ? "topic " + Texts.quote(topic.name().orElseThrow())
           : topic.quotedName();
       return new CreatedTopic(
           topic,
-          creator,
+          source,
           new TopicReplication(
               name, topic.replicationFactor(), topic.minIsr(), defaults, brokers, hasAllBrokers),
           configs);
@@ -89,7 +76,9 @@ public record CreatedTopic(
     boolean hasOneCluster = bundle.clusters().size() == 1;
     Target local = hasOneCluster ? Target.of(bundle.clusters().get(0)) : Target.UNKNOWN;
     List<CreatedTopic> topics = new ArrayList<>();
-    bundle.provisionedTopics().forEach(topic -> topics.add(local.with(topic, Creator.PROVISIONER)));
+    bundle
+        .provisionedTopics()
+        .forEach(topic -> topics.add(local.with(topic, ReplicationSource.DECLARED_TOPIC)));
     for (TopicCreateCommand call : bundle.topicCalls()) {
       Target target = local;
       if (hasOneCluster && call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
@@ -98,14 +87,16 @@ public record CreatedTopic(
         target =
             new Target(Optional.empty(), local.brokers(), local.hasAllBrokers(), local.configs());
       }
-      topics.add(target.with(call.topic(), Creator.SCRIPT));
+      topics.add(target.with(call.topic(), ReplicationSource.SCRIPT));
     }
     for (StrimziModel cluster : bundle.strimziClusters()) {
       Target target = Target.of(cluster);
-      cluster.topics().forEach(topic -> topics.add(target.with(topic, Creator.TOPIC_OPERATOR)));
+      cluster
+          .topics()
+          .forEach(topic -> topics.add(target.with(topic, ReplicationSource.STRIMZI_TOPIC)));
     }
     StrimziModel.checkableTopics(bundle.strimziResourcesWithoutCluster())
-        .forEach(topic -> topics.add(Target.UNKNOWN.with(topic, Creator.TOPIC_OPERATOR)));
+        .forEach(topic -> topics.add(Target.UNKNOWN.with(topic, ReplicationSource.STRIMZI_TOPIC)));
     return topics;
   }
 
@@ -129,30 +120,15 @@ public record CreatedTopic(
   public Reporter.FindingBuilder report(
       Reporter reporter, SourceLocation location, String message) {
     Reporter.FindingBuilder report = reporter.at(topic.object(), location, message);
-    if (creator == Creator.PROVISIONER) {
+    if (source == ReplicationSource.DECLARED_TOPIC) {
       report
           .severity(Severity.WARNING)
-          .about(topic.minIsr().isPresent() ? DeclaredTopic.MIN_ISR : creator.factorField);
+          .about(topic.minIsr().isPresent() ? DeclaredTopic.MIN_ISR : "replicationFactor");
     }
     return report;
   }
 
-  public String factorHelp(long factor) {
-    return "set %s to %s".formatted(creator.factorField, factor);
-  }
-
-  /** Returns advice on raising the replication factor, which may need a reassignment. */
-  String moreReplicasHelp(long factor) {
-    return factorHelp(factor)
-        + switch (creator) {
-          case PROVISIONER -> "";
-          case SCRIPT -> ". To add replicas to an existing topic, run kafka-reassign-partitions.sh";
-          case TOPIC_OPERATOR ->
-            ". To add replicas to an existing topic, enable Cruise Control or run kafka-reassign-partitions.sh";
-        };
-  }
-
-  String minIsrHelp(long minIsr) {
-    return creator.minIsrHelp.formatted(minIsr);
+  public ReplicationRemedy remedy() {
+    return replication.remedy(source);
   }
 }

@@ -2,35 +2,29 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 
-import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
-import io.github.kafkak3s.lint.proof.TopicGroup;
 import io.github.kafkak3s.lint.proof.TopicProofs;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * KK3508: checks the guarantees in kafka.yaml against the failures that the cluster is proven to
  * survive.
  */
 public final class GuaranteeBroken implements LintRule {
-
-  private static final List<String> REPLICATION_FACTORS = List.of(
-      "default.replication.factor",
-      "offsets.topic.replication.factor",
-      "transaction.state.log.replication.factor",
-      "share.coordinator.state.topic.replication.factor");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -115,8 +109,8 @@ public final class GuaranteeBroken implements LintRule {
           .consequence(
               describeConsequence(guarantee.capability(), smallest.get().cause()))
           .help(TopicProofs.of(reporter.bundle(), cluster)
-              .flatMap(topics ->
-                  replicationHelp(guarantee, failure, smallest.get().cause(), topics, cluster))
+              .flatMap(topics -> replicationHelp(
+                  guarantee, failure, smallest.get().cause(), topics, cluster, reporter.bundle()))
               .orElseGet(() -> helpText(guarantee, smallest.get().cause(), proof)));
     }
   }
@@ -153,27 +147,26 @@ public final class GuaranteeBroken implements LintRule {
       FailureType failure,
       AffectedComponent cause,
       TopicProofs topics,
-      KafkaCluster cluster) {
+      KafkaCluster cluster,
+      ManifestModel bundle) {
     if (cause.isQuorum()) {
       return Optional.empty();
     }
-    return topics
-        .findReplicationThatSurvives(
-            cause, guarantee.capability(), failure, guarantee.toleratedFailures())
-        .map(group -> topics.isDeclaredTopic(cause)
-            ? "for %s, set replicationFactor to %s and min.insync.replicas to %s"
-                .formatted(group.name(), group.replicas(), group.minIsr())
-            : clusterSettingsHelp(group, cluster));
-  }
-
-  /** Names all settings, because the plugin derives those that are not set from the others. */
-  private static String clusterSettingsHelp(TopicGroup group, KafkaCluster cluster) {
-    OptionCatalogue catalogue = cluster.brokers().get(0).declaredConfig().catalogue();
-    List<String> factors = REPLICATION_FACTORS.stream()
-        .filter(name -> catalogue.findBrokerProperty(name).isPresent())
-        .toList();
-    return "under spec.config, set min.insync.replicas and transaction.state.log.min.isr to %s. Set %s to %s"
-        .formatted(group.minIsr(), Texts.joinWithAnd(factors), group.replicas());
+    Predicate<ReplicaSettings> survives = settings -> topics.wouldSurvive(
+        settings, guarantee.capability(), failure, guarantee.toleratedFailures());
+    Optional<DeclaredTopic> declared = topics.findDeclaredTopic(cause);
+    if (declared.isEmpty()) {
+      return BrokerSettings.of(cluster, bundle)
+          .get(0)
+          .remedy()
+          .helpToMeet(survives)
+          .map(help -> "under spec.config, " + help);
+    }
+    return CreatedTopic.findAll(bundle).stream()
+        .filter(created -> created.topic().equals(declared.get()))
+        .findFirst()
+        .flatMap(created -> created.remedy().helpToMeet(survives))
+        .map(help -> "for %s, %s".formatted(cause.description(), help));
   }
 
   private static String helpText(

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.lint.rules.replication;
 
-import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.StrimziModel;
@@ -25,9 +25,7 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
       BrokerSettingsRule.super.checkStrimzi(cluster, reporter);
       return;
     }
-    long replicas = Math.min(
-        brokers,
-        cluster.config().longValue("transaction.state.log.replication.factor").orElse(1L));
+
     reporter
         .at(
             rejected.get().keyLocation(),
@@ -36,7 +34,10 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
         .about("transaction.state.log.replication.factor")
         .impact(Impact.CANNOT_RUN)
         .consequence(ReplicaCounts.STRIMZI_REJECTION)
-        .help("set transaction.state.log.min.isr=" + Math.max(1, replicas - 1));
+        .help(BrokerSettings.of(cluster)
+            .remedy()
+            .limitedTo(List.of("transaction.state.log.replication.factor"))
+            .help());
   }
 
   @Override
@@ -78,6 +79,7 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
     // If a cluster of several brokers uses a single replica, the real problem is the replication
     // factor rather than the minimum ISR. KK3503 reports most such topics.
     boolean isShort = counts.replicas() == 1 && settings.brokers() > 1;
+    ReplicationRemedy remedy = settings.remedyFor(counts);
     Reporter.FindingBuilder report = reporter
         .at(
             isOffsets || isShort ? counts.factor().keyLocation() : counts.location(),
@@ -91,11 +93,8 @@ public final class InternalTopicMinIsr implements BrokerSettingsRule {
                 ? "Kafka silently lowers the required number of in-sync replicas to 1"
                 : "every broker restart blocks writes to " + counts.topics() + ", so "
                     + (isOffsets ? "consumers cannot commit offsets" : "clients have to wait"))
-        .help(
-            isShort || counts.replicas() == 2 && settings.brokers() > 2
-                ? settings.replicationHelpText(List.of())
-                : "set %s=%s"
-                    .formatted(counts.minIsr().name(), Math.max(1, counts.replicas() - 1)));
-    return isShort ? report : report.fix(new Fix.Decrement(counts.minIsr().name()));
+        .help(remedy.help());
+    remedy.fix(counts.minIsr().name()).ifPresent(report::fix);
+    return report;
   }
 }

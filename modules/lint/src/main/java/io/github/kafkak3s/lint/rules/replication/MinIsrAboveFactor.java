@@ -2,8 +2,6 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.Reporter;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * KK3502: reports a {@code min.insync.replicas} above the replication factor. Kafka caps it at the
@@ -43,20 +41,6 @@ public final class MinIsrAboveFactor implements BrokerSettingsRule {
                     ? "by only one replica"
                     : "by %s replicas, and they fail while one of those replicas is down"
                         .formatted(counts.replicas())))
-        .help(helpText(counts, settings));
-  }
-
-  private static String helpText(ReplicaCounts counts, BrokerSettings settings) {
-    if (settings.mayHaveMoreBrokersThan(counts.minInSync())) {
-      // The offsets topic has the same minimum ISR.
-      return ReplicaCounts.ofAllTopics(settings.config()).stream()
-          .filter(
-              each -> each.minIsr().equals(counts.minIsr()) && each.replicas() <= each.minInSync())
-          .map(each -> each.factor().name() + "=" + (counts.minInSync() + 1))
-          .collect(Collectors.joining(" and ", "set ", ""));
-    }
-    return settings.brokers() > 1
-        ? settings.replicationHelpText(List.of())
-        : "set min.insync.replicas=1";
+        .help(settings.remedyFor(counts).help());
   }
 }

@@ -1,20 +1,17 @@
 package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.TopicReplication;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
-import java.util.List;
 
 /**
  * KK3504: reports {@code min.insync.replicas=1}, with which the leader alone can acknowledge
  * {@code acks=all} writes.
  */
 public final class MinIsrOne implements BrokerSettingsRule {
-  private static final String CONSEQUENCE =
-      "while the followers are out of sync, the leader alone acknowledges writes with acks=all. Those records then exist on only one disk";
-
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
@@ -23,14 +20,14 @@ public final class MinIsrOne implements BrokerSettingsRule {
           .findMinIsrOne()
           .ifPresent(message -> created
               .report(reporter, minIsrLocation(created.topic()), message)
-              .consequence(CONSEQUENCE)
-              .help(created.minIsrHelp(2)));
+              .consequence(TopicReplication.MIN_ISR_ONE_CONSEQUENCE)
+              .help(created.remedy().help()));
     }
     BrokerSettingsRule.super.check(bundle, reporter);
   }
 
   private static SourceLocation minIsrLocation(DeclaredTopic topic) {
-    return StrimziCluster.isTopic(topic.object())
+    return StrimziCluster.isTopic(topic.object()) && topic.minIsr().isPresent()
         ? topic.object().keyLocationOf("spec", "config", DeclaredTopic.MIN_ISR)
         : topic.location();
   }
@@ -44,22 +41,30 @@ public final class MinIsrOne implements BrokerSettingsRule {
                 counts.minIsr().keyLocation(),
                 "%s, although topics have %s replicas"
                     .formatted(ReplicaCounts.describeSetting(counts.minIsr()), counts.replicas()))
-            .consequence(CONSEQUENCE)
-            .help(settings.replicationHelpText(List.of())));
-    // In a generated bundle, the minimums of the internal topics follow min.insync.replicas.
-    if (!reporter.bundle().context().isGenerated()
-        || settings.config().longValue(ReplicaCounts.MIN_ISR).orElse(0L) > 1) {
-      checkInternalTopics(settings, reporter);
-    }
+            .consequence(TopicReplication.MIN_ISR_ONE_CONSEQUENCE)
+            .help(settings.remedyFor(counts).help()));
+    checkInternalTopics(settings, reporter);
+  }
+
+  /** Returns whether a finding about the topic defaults already advises raising this minimum. */
+  private static boolean isCoveredByDefaults(ReplicaCounts internal, BrokerSettings settings) {
+    // The remedy for two brokers covers every kind of topic.
+    boolean hasSameRemedy =
+        internal.minIsr().name().equals(ReplicaCounts.MIN_ISR) || settings.brokers() == 2;
+    // A default replication factor of 1 that is in use is an error of KK3503.
+    return hasSameRemedy
+        && ReplicaCounts.ofTopicDefaults(settings.config())
+            .filter(defaults -> defaults.minInSync() == 1)
+            .filter(defaults -> defaults.replicas() > 1 || settings.usesDefaultFactor())
+            .isPresent();
   }
 
   private static void checkInternalTopics(BrokerSettings settings, Reporter reporter) {
     for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(settings.config())) {
-      String minimum = counts.minIsr().name();
-      if (!minimum.equals(ReplicaCounts.MIN_ISR)
-          && counts.minInSync() == 1
-          && counts.replicas() > 2
-          && settings.mayHaveMoreBrokersThan(2)) {
+      if (counts.minInSync() == 1
+          && counts.replicas() > 1
+          && settings.mayHaveMoreBrokersThan(counts.replicas() - 1)
+          && !isCoveredByDefaults(counts, settings)) {
         reporter
             .at(
                 counts.location(),
@@ -68,10 +73,10 @@ public final class MinIsrOne implements BrokerSettingsRule {
                         ReplicaCounts.describeSetting(counts.minIsr()),
                         counts.topics(),
                         counts.replicas()))
-            .about(minimum)
+            .about(counts.minIsr().name())
             .consequence(
                 "while the followers are out of sync, the leader alone acknowledges a commit. That commit then exists on only one disk")
-            .help("set " + minimum + "=2");
+            .help(settings.remedyFor(counts).help());
       }
     }
   }

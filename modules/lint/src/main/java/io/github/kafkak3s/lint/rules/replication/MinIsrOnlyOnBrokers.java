@@ -2,8 +2,11 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.ReplicationProperties;
+import io.github.kafkak3s.core.kafka.ReplicationRemedy;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -63,7 +66,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .about(option)
         .related(fact.keyLocation(), "the brokers' value")
         .consequence(describeConsequence(option))
-        .help("set " + option + " to the same value on controllers and brokers");
+        .help("on controllers and brokers, "
+            + helpText(fact, controller, brokers.size(), reporter.bundle()));
     // A differing replication factor is not a latent problem, because topics may already be created
     // with a single replica, as in KK3503.
     if (!fact.isExplicit()) {
@@ -75,6 +79,25 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         && !option.equals(TIERED_STORAGE_PROPERTY)) {
       report.markLatent();
     }
+  }
+
+  /** Advises the safer of the two values. */
+  private static String helpText(
+      NodeProperty ofBrokers, KafkaNodeConfig controller, int brokers, ManifestModel bundle) {
+    String option = ofBrokers.name();
+    if (option.equals(TIERED_STORAGE_PROPERTY)) {
+      return "set " + option + " to true";
+    }
+    long value = ofBrokers.value().flatMap(KafkaNodeConfig::parseLong).orElseThrow();
+    Optional<ReplicaCounts> defaults = ReplicaCounts.ofTopicDefaults(controller);
+    if (!option.equals(ReplicaCounts.MIN_ISR) || defaults.isEmpty()) {
+      return "set %s to %s"
+          .formatted(option, Math.max(value, controller.longValue(option).orElseThrow()));
+    }
+    ReplicationProperties topics = new ReplicationProperties(
+        ReplicaCounts.DEFAULT_REPLICATION_FACTOR, option, defaults.get().settings());
+    return new ReplicationRemedy(ReplicaCounts.sourceOf(bundle), List.of(topics), brokers)
+        .helpToAlignMinIsr(value);
   }
 
   /** Returns whether a controller's minimum ISR leaves its topics no spare replica. */

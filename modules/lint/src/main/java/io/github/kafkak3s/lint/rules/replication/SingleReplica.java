@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class SingleReplica implements BrokerSettingsRule {
   private static final String CONSEQUENCE =
-      "each partition is offline while its broker restarts (13 s in one measurement). If that broker's disk is lost, so are the partition's records";
+      "each partition is offline while its broker restarts. If that broker's disk is lost, so are the partition's records";
   private static final List<String> REPLICATION_FACTOR_PROPERTIES = List.of(
       ReplicaCounts.DEFAULT_REPLICATION_FACTOR,
       "offsets.topic.replication.factor",
@@ -23,7 +23,6 @@ public final class SingleReplica implements BrokerSettingsRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
-      boolean hasThreeBrokers = created.replication().brokers() > 2;
       // A single replica can be a deliberate choice for one topic, so this is only a warning.
       created
           .replication()
@@ -32,8 +31,7 @@ public final class SingleReplica implements BrokerSettingsRule {
               .report(reporter, created.topic().location(), message)
               .severity(Severity.WARNING)
               .consequence(CONSEQUENCE)
-              .help((hasThreeBrokers ? "" : "run a third broker. Then ")
-                  + created.moreReplicasHelp(3)));
+              .help(created.remedy().help()));
     }
     BrokerSettingsRule.super.check(bundle, reporter);
   }
@@ -65,7 +63,7 @@ public final class SingleReplica implements BrokerSettingsRule {
           .consequence(
               (isUnused ? "if a client creates a topic without a replication factor, " : "")
                   + CONSEQUENCE)
-          .help(settings.replicationHelpText(single));
+          .help(settings.remedy().help());
     }
   }
 }
