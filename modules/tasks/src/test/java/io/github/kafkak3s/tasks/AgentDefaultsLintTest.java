@@ -1,12 +1,12 @@
 package io.github.kafkak3s.tasks;
 
+import static io.github.kafkak3s.tasks.AgentBundles.operation;
+import static io.github.kafkak3s.tasks.AgentBundles.patch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.compiler.Compilation;
-import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,29 +55,10 @@ class AgentDefaultsLintTest {
     assertEquals("", lint(field, "KK7001"));
   }
 
-  private static String operation(String op, String path, String value) {
-    return "{op: %s, path: /spec/template/spec/containers/0/%s, value: %s}"
-        .formatted(op, path, value);
-  }
-
-  private static String patch(String... operations) {
-    return "patches: [{target: {kind: StatefulSet, name: bus}, patch: [%s]}]"
-        .formatted(String.join(", ", operations));
-  }
+  
 
   private String lint(String field, String rules) throws IOException {
-    Path file = Files.writeString(project.resolve("kafka.yaml"), """
-        apiVersion: kafka-k3s/v1
-        kind: KafkaCluster
-        metadata: {name: bus}
-        spec:
-          version: 4.3.1
-          nodePools: {bus: {replicas: 3, storage: {size: 100Gi}}}
-          %s
-        """.formatted(field));
-    Findings findings = new Findings();
-    Compilation compilation = KafkaCompiler.compile(project, file, findings)
-        .orElseThrow(() -> new AssertionError(findings.sorted()));
+    Compilation compilation = AgentBundles.compile(project, field);
     return CompiledBundles.lint(compilation, new Findings()).findings().stream()
         .filter(each -> each.rule().id().matches(rules))
         .map(each -> each.rule().id() + " " + each.severity().label())

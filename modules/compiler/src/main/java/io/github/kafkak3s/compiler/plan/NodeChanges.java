@@ -8,9 +8,9 @@ import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
 import java.util.ArrayList;
@@ -146,8 +146,8 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
   }
 
   private static Optional<Detail> compareSpaceGuard(KafkaNode was, KafkaNode now) {
-    boolean rejects = SpaceGuard.isActiveOn(now);
-    if (SpaceGuard.isActiveOn(was) == rejects || !was.isBroker() || !now.isBroker()) {
+    boolean rejects = now.agent().runs(AgentPart.SPACE_GUARD);
+    if (was.agent().runs(AgentPart.SPACE_GUARD) == rejects || !was.isBroker() || !now.isBroker()) {
       return Optional.empty();
     }
     return Optional.of(

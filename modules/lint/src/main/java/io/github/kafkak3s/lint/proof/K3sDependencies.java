@@ -1,8 +1,9 @@
 package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.KubernetesNode;
+import io.github.kafkak3s.manifests.nodes.Agent;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,6 @@ public record K3sDependencies(Servers servers, boolean kafkaNeedsDns) {
       default -> Servers.THREE_OR_MORE;
     };
     return new K3sDependencies(
-        servers, !cluster.nodes().stream().allMatch(PeerHostsFile::isUsedBy));
+        servers, !Agent.runsOnAll(cluster.nodes(), AgentPart.PEER_ADDRESSES));
   }
 }

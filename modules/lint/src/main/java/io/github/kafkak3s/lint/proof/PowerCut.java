@@ -2,11 +2,12 @@ package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.TemporaryStorage;
+import io.github.kafkak3s.manifests.nodes.Agent;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ public record PowerCut(
         losses,
         ignored.stream().findFirst(),
         cluster.brokers().size() > 1
-            && !cluster.brokers().stream().allMatch(NewDiskProtection::isUsedBy)));
+            && !Agent.runsOnAll(cluster.brokers(), AgentPart.LOG_GUARD)));
   }
 
   /** A log is synced at the scheduler's first run after its interval has passed. */

@@ -3,9 +3,10 @@ package io.github.kafkak3s.lint.proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
-import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -128,13 +129,19 @@ public record Proof(
         cluster.nodesWithUnknownRoles().size(),
         bundle.provisionerAddsMissingReplicas(cluster),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
-        AutomaticRecovery.isDisabledIn(cluster),
+        needsManualRecovery(cluster),
         findJwksUrl(cluster),
         K3sDependencies.of(cluster, bundle.context().nodes()),
         gap.isPresent() ? Optional.empty() : PowerCut.of(bundle, cluster, reader.createdTopics()),
         blockers,
         model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
+  }
+
+  static boolean needsManualRecovery(KafkaCluster cluster) {
+    return cluster.nodes().stream()
+        .map(KafkaNode::agent)
+        .anyMatch(agent -> !agent.isAbsent() && agent.lacks(AgentPart.AUTOMATIC_RECOVERY));
   }
 
   private static boolean isInSameDirectory(K8sObject one, K8sObject other) {

@@ -3,7 +3,6 @@ package io.github.kafkak3s.lint.proof;
 import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ public final class TopicProofs {
   }
 
   boolean needsManualRecovery() {
-    return AutomaticRecovery.isDisabledIn(cluster);
+    return Proof.needsManualRecovery(cluster);
   }
 
   Optional<PowerCut> powerCut() {

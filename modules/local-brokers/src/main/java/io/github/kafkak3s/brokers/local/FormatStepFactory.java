@@ -2,6 +2,7 @@ package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.brokers.local.secure.TestCredentials;
 import io.github.kafkak3s.core.kafka.ClusterIds;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.DynamicQuorum;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -91,7 +92,7 @@ record FormatStepFactory(
     // controllers by address.
     boolean canAsk = settings.usesPerPodAddresses() && !settings.singleNode();
     String policy = file.resolveSibling("format.policy").toString();
-    return canAsk && node.formatCommand().guard() == FormatCommand.EmptyDiskGuard.CONTROLLERS
+    return canAsk && node.agent().runs(AgentPart.FORMAT_GUARD)
         ? java.buildCommandLine(
             HEAP, hosts, EMPTY_DISK_CHECK_CLASS, List.of(file.toString(), policy))
         : List.of();

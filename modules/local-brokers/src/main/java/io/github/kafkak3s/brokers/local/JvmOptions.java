@@ -1,10 +1,9 @@
 package io.github.kafkak3s.brokers.local;
 
 import io.github.kafkak3s.core.kafka.HeapSize;
-import io.github.kafkak3s.manifests.nodes.InSyncProbe;
+import io.github.kafkak3s.manifests.nodes.Agent;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ record JvmOptions(
 
   /** The options that would make the agent use this machine's disk like the disk of a pod. */
   private static final List<String> POD_ONLY_OPTIONS =
-      List.of(SpaceGuard.JVM_OPTION, ProgressProbe.JVM_OPTION);
+      List.of(AgentPart.SPACE_GUARD.enablingOption(), AgentPart.START_PROGRESS.enablingOption());
   /**
    * Returns the pod's JVM options.
    *
@@ -47,7 +46,7 @@ record JvmOptions(
         if (isSafeSystemProperty(word)) {
           options.add(paths.replaceMountedPaths(word));
         } else if (word.startsWith("-javaagent:") || word.startsWith("-agent")) {
-          if (!InSyncProbe.isAgentJvmOption(word)) {
+          if (!Agent.isLoadedBy(word)) {
             agents.add(word);
           }
         } else if (!word.startsWith("-Xm")) {

@@ -4,11 +4,11 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kafka.Voter;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.nodes.PropertyOrigin;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.shell.ShellText;
 import io.github.kafkak3s.manifests.start.ConfigFile;
 import io.github.kafkak3s.manifests.start.EnvVariable;
@@ -156,7 +156,7 @@ final class ServerPropertiesBuilder {
 
   /** Records the overrides as local changes. */
   void reportOverrides() throws LocalException {
-    if (SpaceGuard.isActiveOn(node)) {
+    if (node.agent().runs(AgentPart.SPACE_GUARD)) {
       replacements.add(
           node.podName(),
           "rejectWritesOnFullDisks",

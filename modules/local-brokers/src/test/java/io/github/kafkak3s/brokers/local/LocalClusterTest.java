@@ -8,8 +8,7 @@ import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.brokers.local.LocalSettings.Addressing;
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +48,8 @@ class LocalClusterTest {
       Properties properties = new Properties();
       properties.load(new StringReader(Files.readString(file)));
       assertEquals("", properties.getProperty("authorizer.class.name"));
-      assertFalse(plan.command().contains(SpaceGuard.JVM_OPTION));
-      assertFalse(plan.command().contains(ProgressProbe.JVM_OPTION));
+      assertFalse(plan.command().contains(AgentPart.SPACE_GUARD.enablingOption()));
+      assertFalse(plan.command().contains(AgentPart.START_PROGRESS.enablingOption()));
       assertEquals(9091, plan.probedPort());
     }
   }

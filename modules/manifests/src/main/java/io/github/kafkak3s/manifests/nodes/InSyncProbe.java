@@ -42,19 +42,20 @@ public final class InSyncProbe {
     return AGENT_OPTION_TEMPLATE.formatted(directory) + properties + "," + file;
   }
 
-  public static boolean isAgentJvmOption(String option) {
-    return option.startsWith("-javaagent:")
-        && option.contains(AGENT_OPTION_TEMPLATE.substring(AGENT_OPTION_TEMPLATE.indexOf("/")));
-  }
-
-  /** Returns whether the node's readiness probe is the generated in-sync probe. */
+  /** Returns whether the node's readiness probe is a generated probe that waits for replicas. */
   public static boolean isUsedBy(KafkaNode node) {
-    List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
-    return isAgentProbeCommand(words)
-        || words.stream().anyMatch(word -> isLegacyProbeScript(node, word));
+    return readsAgentStatus(node)
+        ? !node.agent().isAbsent()
+        : commandOf(node).stream().anyMatch(word -> isInSyncScript(node, word));
   }
 
-  private static boolean isAgentProbeCommand(List<String> words) {
+  private static List<String> commandOf(KafkaNode node) {
+    return node.container().node().textsAt("readinessProbe", "exec", "command");
+  }
+
+  /** Returns whether the node's readiness probe reads the file that the agent writes. */
+  public static boolean readsAgentStatus(KafkaNode node) {
+    List<String> words = commandOf(node);
     if (words.size() != 3) {
       return false;
     }
@@ -68,11 +69,7 @@ public final class InSyncProbe {
     return words.equals(command(path)) || words.equals(liveCommand(path));
   }
 
-  /**
-   * Returns whether a path is the in-sync probe script, which calls a Kafka CLI tool. Only bundles
-   * generated with an older defaults version use that script.
-   */
-  private static boolean isLegacyProbeScript(KafkaNode node, String path) {
+  private static boolean isInSyncScript(KafkaNode node, String path) {
     ConfigFile file = node.resolvedPod().files().configs().get(path);
     return file != null
         && file.text().text().valueIfKnown().filter(InSyncScript::matches).isPresent();

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The environment variables from which a Kafka server's JVM gets its options. */
 public final class JvmOptionVariables {
-  private static final List<String> NAMES = List.of(
+  static final List<String> NAMES = List.of(
       "JAVA_TOOL_OPTIONS",
       "JDK_JAVA_OPTIONS",
       "KAFKA_HEAP_OPTS",

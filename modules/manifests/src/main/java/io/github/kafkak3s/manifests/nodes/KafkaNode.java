@@ -128,6 +128,11 @@ public record KafkaNode(
     return resolvedPod.mainLaunch().environment();
   }
 
+  /** Returns the active parts of {@code node.jar}. */
+  public Agent agent() {
+    return Agent.of(this);
+  }
+
   public KafkaStartMethod startMethod() {
     return resolvedPod.startMethod();
   }

@@ -1,8 +1,7 @@
 package io.github.kafkak3s.manifests.nodes;
 
 /**
- * The guard in {@code node.jar} that holds back a broker with a new disk until its partitions have
- * other leaders. It is active if the pod's format policy lists the brokers.
+ * The files and policy lines of {@link AgentPart#LOG_GUARD}.
  */
 public final class NewDiskProtection {
   /** The start of a policy line such as {@code broker.0=host:9094}. */
@@ -21,12 +20,5 @@ public final class NewDiskProtection {
 
   private NewDiskProtection() {}
 
-  public static boolean isUsedBy(KafkaNode node) {
-    return InSyncProbe.isUsedBy(node)
-        && node.files().stream()
-            .filter(file -> file.key().equals(FormatReader.FORMAT_POLICY_KEY))
-            .flatMap(file -> file.text().text().valueIfKnown().stream())
-            .flatMap(String::lines)
-            .anyMatch(line -> line.startsWith(BROKER_KEY_PREFIX));
-  }
+  
 }

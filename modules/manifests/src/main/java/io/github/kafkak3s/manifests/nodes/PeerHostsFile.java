@@ -13,7 +13,7 @@ public final class PeerHostsFile {
 
   public static final String MOUNT_PATH = "/etc/hosts";
 
-  private static final String WRITABLE_PATH = "/tmp/" + FILE_NAME;
+  static final String WRITABLE_PATH = "/tmp/" + FILE_NAME;
 
   /** The command of the init container that creates the copy. */
   public static final String COPY_COMMAND = "cp " + MOUNT_PATH + " " + WRITABLE_PATH;
@@ -25,11 +25,5 @@ public final class PeerHostsFile {
 
   private PeerHostsFile() {}
 
-  /** Returns whether a running Kafka node reaches the other nodes without DNS. */
-  public static boolean isUsedBy(KafkaNode node) {
-    List<String> options =
-        List.of(node.environment().knownValue("KAFKA_OPTS").orElse("").split("\\s+"));
-    return options.contains(AGENT_OPTION)
-        && options.stream().anyMatch(InSyncProbe::isAgentJvmOption);
-  }
+  
 }

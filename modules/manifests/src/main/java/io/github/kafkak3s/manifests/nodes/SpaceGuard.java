@@ -1,7 +1,5 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.manifests.start.Environment;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,28 +43,5 @@ public final class SpaceGuard {
 
   private SpaceGuard() {}
 
-  /**
-   * Returns whether a Kafka node names the guard, but definitely does not load {@code node.jar}.
-   */
-  public static boolean isClassMissingOn(KafkaNode node) {
-    Environment environment = node.environment();
-    return node.effectiveConfig().spaceGuard().isPresent()
-        && environment.isComplete()
-        && environment.all().stream()
-            .filter(variable -> List.of("KAFKA_OPTS", "CLASSPATH").contains(variable.name()))
-            .allMatch(variable -> variable
-                .text()
-                .valueIfKnown()
-                .filter(value -> !value.contains("node.jar"))
-                .isPresent());
-  }
-
-  /** Returns whether a Kafka node has the guard's authorizer, the agent and the JVM option. */
-  public static boolean isActiveOn(KafkaNode node) {
-    List<String> options =
-        List.of(node.environment().knownValue("KAFKA_OPTS").orElse("").split("\\s+"));
-    return node.effectiveConfig().spaceGuard().isPresent()
-        && options.contains(JVM_OPTION)
-        && options.stream().anyMatch(InSyncProbe::isAgentJvmOption);
-  }
+  
 }

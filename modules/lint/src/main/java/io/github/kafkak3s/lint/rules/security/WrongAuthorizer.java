@@ -25,7 +25,7 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (SpaceGuard.isClassMissingOn(node)) {
+    if (node.effectiveConfig().spaceGuard().isPresent() && node.agent().lacksClasses()) {
       reportMissingSpaceGuard(reporter, node);
     }
     Optional<NodeProperty> fact =

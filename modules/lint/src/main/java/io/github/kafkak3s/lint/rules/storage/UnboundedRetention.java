@@ -6,10 +6,10 @@ import io.github.kafkak3s.core.kafka.DiskDemand;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.math.BigDecimal;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class UnboundedRetention implements LintRule {
   }
 
   private static String effectOfFullDisk(KafkaNode node) {
-    return SpaceGuard.isActiveOn(node) ? "the brokers reject all writes" : "the broker exits";
+    return node.agent().runs(AgentPart.SPACE_GUARD) ? "the brokers reject all writes" : "the broker exits";
   }
 
   /** Reports retention size limits that add up to more than the disk can hold. */

@@ -9,9 +9,10 @@ import io.github.kafkak3s.manifests.ReservedVolume;
 import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
+import io.github.kafkak3s.manifests.nodes.Agent;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.file.Path;
@@ -213,7 +214,7 @@ public record CommittedManifests(ManifestModel bundle) {
 
   /** Returns whether the manifests hold a broker with an empty disk, to protect other replicas. */
   public boolean protectsNewDisks() {
-    return brokers().stream().allMatch(NewDiskProtection::isUsedBy);
+    return Agent.runsOnAll(brokers(), AgentPart.LOG_GUARD);
   }
 
   /** Returns whether the manifests were generated from kafka.yaml. */

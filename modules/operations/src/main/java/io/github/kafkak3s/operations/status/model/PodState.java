@@ -1,9 +1,10 @@
 package io.github.kafkak3s.operations.status.model;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.nodes.Agent;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.operations.status.text.Timestamps;
@@ -108,11 +109,14 @@ public record PodState(K8sObject object, List<ContainerState> containers) {
             && containers.stream().anyMatch(each -> !each.isInit() && each.hasStarted());
   }
 
+  /** Returns the agent that this pod was created with. The manifests may have changed since. */
+  public Agent agent() {
+    return Agent.ofLivePod(object);
+  }
+
   /** Returns whether Kafka in this pod loads renewed certificates without a restart. */
   public boolean reloadsCertificates() {
-    return object.node().itemsAt("spec", "containers").stream()
-        .flatMap(container -> container.scalarsAt("args").stream())
-        .anyMatch(word -> word.text().endsWith("=" + CertificateReload.ENGINE_FACTORY_CLASS));
+    return !agent().lacks(AgentPart.CERTIFICATE_RELOAD);
   }
 
   /** Returns whether all containers have ended, and will not be restarted. */

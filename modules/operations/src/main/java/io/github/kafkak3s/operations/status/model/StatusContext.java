@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.model.ContainerState.Termination;
@@ -87,6 +88,12 @@ public record StatusContext(
 
   public List<Link> brokenLinks() {
     return details.brokenLinks().join();
+  }
+
+  /** Returns whether the manifests give a pod a part of the agent, and the live pod has it too. */
+  public boolean runs(PodState pod, AgentPart part) {
+    return !pod.agent().lacks(part)
+        && committed.node(pod.name()).filter(node -> node.agent().runs(part)).isPresent();
   }
 
   public AgentFindings findings(PodState pod) {

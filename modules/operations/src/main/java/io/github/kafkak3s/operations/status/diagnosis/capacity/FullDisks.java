@@ -1,6 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.operations.status.diagnosis.capacity.LiveRetention.Kind;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.SpaceReport;
@@ -23,7 +23,7 @@ public record FullDisks(StatusContext context) {
   /** Returns whether a guarded disk is almost full, but no broker's space guard has reported. */
   public boolean mayRejectWrites() {
     List<PodState> guarded = context.kafkaPods(pod -> pod.isServing()
-        && context.committed().node(pod.name()).filter(SpaceGuard::isActiveOn).isPresent());
+        && context.runs(pod, AgentPart.SPACE_GUARD));
     return guarded.stream().noneMatch(pod -> spaceOf(pod).isGuarded())
         && guarded.stream()
             .flatMap(pod -> context.usage(pod.name()).disk().stream())
