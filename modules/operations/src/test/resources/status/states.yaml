@@ -3119,3 +3119,28 @@ partitions: |
   Topic: t Partition: 1 Leader: 0 Replicas: 0,1,2 Isr: 0,1,2
 options: |
   {"brokers":[{"broker":0,"logDirs":[{"partitions":[{"partition":"t-0","size":4294967296},{"partition":"t-1","size":104857600}]}]},{"broker":2,"logDirs":[{"partitions":[{"partition":"t-0","size":1073741824},{"partition":"t-1","size":104850000}]}]}]}
+---
+state: formed cluster without the agent
+bundle: without-agent
+---
+state: empty disk without the agent
+bundle: without-agent
+at: [kafka-2]
+format: {restartCount: 4, state: {terminated: {exitCode: 1, reason: Error, message: "kafka-2 has an empty metadata disk, and the cluster has already formed.\n"}}}
+---
+state: empty disk of the last leader without the agent
+bundle: without-agent
+at: [kafka-2]
+format: {restartCount: 4, state: {terminated: {exitCode: 1, reason: Error, message: "kafka-2 has an empty metadata disk, and the cluster has already formed.\n"}}}
+partitions: "\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 0,1,2\tIsr: \tElr: 2\n"
+---
+state: two empty disks without the agent
+bundle: without-agent
+at: [kafka-1, kafka-2]
+exec: timeout
+format: {restartCount: 4, state: {terminated: {exitCode: 1, reason: Error, message: "kafka-2 has an empty metadata disk, and the cluster has already formed.\n"}}}
+---
+state: agent that was turned off during a hold
+bundle: without-agent
+at: [kafka-2]
+format: {restartCount: 4, state: {terminated: {exitCode: 1, reason: Error, message: "The agent was holding kafka-2 back, because its start could erase records.\n"}}}

@@ -19,7 +19,7 @@ import java.util.List;
  * @param image the Kafka image, which determines the paths of the tools
  * @param bootstrapServer the bootstrap server, as {@code host:port}
  * @param isSecured whether the tools need the client properties file
- * @param supportsCommandConfigFlag whether {@code kafka-cluster} accepts {@code --command-config}
+ * @param supportsCommandConfigFlag whether all tools accept {@code --command-config}
  */
 public record ToolCommands(
     String namespace,
@@ -114,9 +114,7 @@ public record ToolCommands(
    * needed.
    */
   public String connectionArguments(String tool) {
-    String option = tool.equals("kafka-cluster") && !supportsCommandConfigFlag
-        ? "--config"
-        : "--command-config";
+    String option = supportsCommandConfigFlag ? "--command-config" : formerConfigOption(tool);
     return isSecured
         ? bootstrapServer + " " + option + " " + CLIENT_PROPERTIES_PATH
         : bootstrapServer;
@@ -138,5 +136,13 @@ public record ToolCommands(
             subcommand.isEmpty() ? "" : " " + subcommand,
             connectionArguments(tool),
             arguments);
+  }
+
+private static String formerConfigOption(String tool) {
+    return switch (tool) {
+      case "kafka-cluster" -> "--config";
+      case "kafka-leader-election" -> "--admin.config";
+      default -> "--command-config";
+    };
   }
 }

@@ -171,7 +171,8 @@ public final class Kubectl implements ClusterQueries {
   @Override
   public QueryResult certificate(ToolPod pod, String file) {
     String script = "cat /tmp/kafka-k3s-tls*.state 2>/dev/null; cat \"$0\" || exit;"
-        + " echo; cat \"${0%/*}/ca.crt\" 2>/dev/null || true";
+        + " echo; cat \"${0%/*}/ca.crt\" 2>/dev/null; echo;"
+        + " for file in \"${0%/*}\"*/tls.crt; do date -r \"$file\" +written=%s 2>/dev/null; done; true";
     return runKubectl(
         List.of("exec", pod.pod(), "-c", pod.container(), "--", "sh", "-c", script, file));
   }

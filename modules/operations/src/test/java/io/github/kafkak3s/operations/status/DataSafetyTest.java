@@ -221,6 +221,7 @@ class DataSafetyTest {
         Configured node.id 0 doesn't match stored node.id 1 in meta.properties
         dev-0 cannot form a new cluster: disks hold records of a lost one
         dev-0 has an empty metadata disk
+        The agent was holding dev-0 back, because its start could erase records.
         dev-0 has a disk with records of another installation: DIR/meta.properties. To take them over
         No readable meta.properties files found
         Malformed line in checkpoint file [DIR/orders-0/leader-epoch-checkpoint]: ?

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -125,6 +126,16 @@ final class SimulatedKubernetes implements ClusterQueries {
   /** Returns a cluster that has recovered from a state but still has its events and logs. */
   static SimulatedKubernetes recoveredFrom(CommittedManifests committed, YamlNode state) {
     return new SimulatedKubernetes(committed, true, List.of(state));
+  }
+
+  /** Gives some pods the containers of another bundle, as in the middle of a rolling update. */
+  SimulatedKubernetes withContainersOf(CommittedManifests other, List<String> pods) {
+    Object containers = YamlTrees.toSortedTree(other.kafkaWorkloads().get(0).podSpec().at("containers"));
+    pods.stream()
+        .map(pod -> objects.get("Pod/" + pod))
+        .filter(Objects::nonNull)
+        .forEach(pod -> applyMergePatch(pod, Map.of("spec", Map.of("containers", containers))));
+    return this;
   }
 
   /** Returns a key's value from the first state that has it, or null. */

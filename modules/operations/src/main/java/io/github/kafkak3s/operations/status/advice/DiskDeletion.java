@@ -107,6 +107,9 @@ public record DiskDeletion(StatusContext context) {
     CommittedManifests committed = context.committed();
     String warning = "do not let a broker start with an empty disk now. Kafka can elect it, and"
         + " the other brokers then erase their replicas";
+    if (context.isAgentOff()) {
+      return Help.sentences(warning, "first follow docs/power-cut.md, \"Without the agent\"");
+    }
     if (committed.protectsNewDisks()) {
       List<String> unprotected = context.podNames(
           pod -> context.findings(pod).missedHooks().contains(AgentFindings.LOG_COMPARISON_HOOK));

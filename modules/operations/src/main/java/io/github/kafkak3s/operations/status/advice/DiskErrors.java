@@ -13,6 +13,9 @@ public final class DiskErrors {
       "Invalid cluster.id in.*Expected (\\S+), but read (\\S+)|Expected the cluster"
           + " ID to be (\\S+), but.* (\\S+)";
 
+  private static final String FORMATTING_FORBIDDEN =
+      "The controller's disk is empty, and the setting \"bootstrap: false\" in kafka.yaml forbids formatting it";
+
   static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(List.of(
       // Errors of the operating system come first. Their messages name a file, but that file is not
       // damaged.
@@ -198,12 +201,21 @@ public final class DiskErrors {
                   error.advice().restoreLostCluster(),
                   "if the disks of the controllers are lost, follow docs/replace-a-disk.md")
               .withQuotedValues(match.group(1))),
+      KnownError.of(
+          ReleasedMessage.HELD_WITHOUT_AGENT,
+          (error, match) -> Problem.error("The agent was turned off while it held this Kafka node back, whose start could erase records")
+              .withHelp(
+                  error.advice().edit("keep all files, and set \"agent: true\""),
+                  "turn the agent off again once all pods are ready")
+              .withTraits(Trait.OF_POD_TEMPLATE, Trait.EDITS_MANIFESTS)),
+      KnownError.when(
+          ReleasedMessage.FORMATTING_FORBIDDEN.pattern().pattern(),
+          error -> error.context().committed().omitsAgent(),
+          (error, match) -> Problem.error(FORMATTING_FORBIDDEN).withHelp(new ManualFormat(error.context()).advise(error.pod()))),
       // Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
       KnownError.of(
           ReleasedMessage.FORMATTING_FORBIDDEN,
-          (error, match) -> Problem.error(
-                  "The controller's disk is empty, and the setting \"bootstrap: false\" in"
-                      + " kafka.yaml forbids formatting it")
+          (error, match) -> Problem.error(FORMATTING_FORBIDDEN)
               .withHelp(
                   "keep \"bootstrap: false\", and continue only if all other controllers are"
                       + " healthy. Two controllers with empty disks can erase the cluster metadata",

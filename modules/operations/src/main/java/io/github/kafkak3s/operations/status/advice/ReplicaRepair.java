@@ -11,8 +11,7 @@ import java.util.Optional;
  * The advice to verify disks and to repair replicas, which depends on the pods' defaults version.
  */
 public record ReplicaRepair(StatusContext context) {
-  private static final String MANUAL_REPAIR =
-      "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"Older bundles\"";
+  
   private static final String KEEP_DISKS =
       "do not replace any disk yet, because a new disk can copy the damage";
   private static final int MAX_COMMANDS = 10;
@@ -25,8 +24,8 @@ public record ReplicaRepair(StatusContext context) {
           "once " + pod.name()
               + " is running again, run the status goal, which prints how to repair the damage");
     }
-    if (!context.findings(pod).verifiesDisks()) {
-      return Help.lines(KEEP_DISKS, MANUAL_REPAIR);
+    if (!hasCommands(pod)) {
+      return Help.lines(KEEP_DISKS, manualRepair());
     }
     List<String> lines = new ArrayList<>(List.of(KEEP_DISKS));
     partitions.stream()
@@ -48,7 +47,7 @@ public record ReplicaRepair(StatusContext context) {
             .map(verify -> Help.lines(
                 "verify all replicas: " + verify,
                 "then run the status goal again, which prints the repair command"))
-            .orElse(MANUAL_REPAIR));
+            .orElse(manualRepair()));
   }
 
   /** Returns the step before the disks of some pods are discarded; empty if no pod can take it. */
@@ -64,12 +63,22 @@ public record ReplicaRepair(StatusContext context) {
     return new PodCommands(context)
         .runningBrokers().stream()
             .filter(pod ->
-                !excludedPods.contains(pod.name()) && context.findings(pod).verifiesDisks())
+                !excludedPods.contains(pod.name()) && hasCommands(pod))
             .findFirst()
             .map(pod -> command(pod, "verify"));
   }
 
   private String command(PodState pod, String arguments) {
     return new PodCommands(context).exec(pod, "sh /tmp/replicas " + arguments).orElseThrow();
+  }
+
+private String manualRepair() {
+    return "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"%s\""
+        .formatted(context.isAgentOff() ? "Without the agent" : "Older bundles");
+  }
+
+  /** The commands need an agent beside every replica. */
+  private boolean hasCommands(PodState pod) {
+    return context.findings(pod).verifiesDisks() && context.podsWithoutAgent().isEmpty();
   }
 }

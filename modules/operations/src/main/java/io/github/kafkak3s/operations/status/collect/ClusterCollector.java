@@ -104,11 +104,14 @@ public final class ClusterCollector {
             .toList());
   }
 
+  /** Prefers the pod whose certificate is most likely to be outdated. */
   private static CompletableFuture<QueryResult> startCertificateQuery(
       CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
     return live.pods().stream()
         .filter(pod ->
-            pod.isServing() && (pod.reloadsCertificates() || !committed.hasKind("Certificate")))
+            pod.isServing() && (committed.isGenerated() || !committed.hasKind("Certificate")))
+        .sorted(Comparator.comparing(pod ->
+            pod.runningSince().filter(start -> !pod.reloadsCertificates()).orElse(Instant.MAX)))
         .flatMap(pod -> committed.node(pod.name()).flatMap(ToolPod::of).stream())
         .filter(pod -> pod.certificateFile().isPresent())
         .findFirst()
@@ -125,7 +128,7 @@ public final class ClusterCollector {
       Instant time) {
     Map<String, CompletableFuture<NodeUsage>> reports = new HashMap<>();
     for (PodState pod : committed.selectKafkaPods(live.pods())) {
-      if (committed.isGenerated() && (pod.isServing() || pod.runningContainer().isPresent())) {
+      if (committed.isGenerated() && !pod.agent().isAbsent() && (pod.isServing() || pod.runningContainer().isPresent())) {
         reports.put(
             pod.name(),
             Background.run(

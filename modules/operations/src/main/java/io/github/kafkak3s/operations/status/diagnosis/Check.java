@@ -80,6 +80,7 @@ enum Check {
   MISSED_HOOKS(ExplainedBy.NOTHING),
   /** Comes after every possible cause, and so hides none. */
   FAILING_TASKS(ExplainedBy.NOTHING),
+  OPEN_BOOTSTRAP(ExplainedBy.NOTHING),
   FEATURES(ExplainedBy.NOTHING),
   SURVIVING_DISKS(ExplainedBy.NOTHING),
   CORRECTIONS(ExplainedBy.NOTHING),

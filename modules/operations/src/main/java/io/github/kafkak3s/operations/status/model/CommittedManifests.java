@@ -217,6 +217,11 @@ public record CommittedManifests(ManifestModel bundle) {
     return Agent.runsOnAll(brokers(), AgentPart.LOG_GUARD);
   }
 
+  /** Returns whether the manifests are generated, and start no Kafka node with the agent. */
+  public boolean omitsAgent() {
+    return isGenerated() && nodes().stream().allMatch(node -> node.agent().isAbsent());
+  }
+
   /** Returns whether the manifests were generated from kafka.yaml. */
   public boolean isGenerated() {
     return bundle.set().objects().stream()

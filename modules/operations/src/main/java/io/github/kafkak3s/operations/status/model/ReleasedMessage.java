@@ -19,6 +19,9 @@ public enum ReleasedMessage {
   CANNOT_FORM_CLUSTER(" cannot form a new cluster"),
   /** The format policy forbids formatting an empty metadata disk. */
   FORMATTING_FORBIDDEN("has an empty metadata disk"),
+  /** A pod without the agent has found the marker of a hold on its disk. */
+  HELD_WITHOUT_AGENT("The agent was holding \\S+ back"),
+
   /** The disk has records in another directory. Group: the path. */
   DISK_OF_OTHER_INSTALLATION("has a disk with records of another installation: (\\S+)\\. "),
   /** The readiness probe waits for replicas. Group: the partition count. */

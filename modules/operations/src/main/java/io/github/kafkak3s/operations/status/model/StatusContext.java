@@ -96,6 +96,16 @@ public record StatusContext(
         && committed.node(pod.name()).filter(node -> node.agent().runs(part)).isPresent();
   }
 
+  /** Returns the generated pods that lack the agent. During a switch, other pods have it. */
+  public List<PodState> podsWithoutAgent() {
+    return kafkaPods(pod -> committed.isGenerated() && pod.agent().isAbsent());
+  }
+
+  /** Returns whether some generated pods lack the agent now, or will lack it once replaced. */
+  public boolean isAgentOff() {
+    return committed.omitsAgent() || !podsWithoutAgent().isEmpty();
+  }
+
   public AgentFindings findings(PodState pod) {
     return details.reportedUsage(pod.name()).findings();
   }

@@ -45,6 +45,17 @@ public record ConsoleReport(StatusContext context) {
     return describeUnchecked(provisioning).map(subjects -> "  not checked: " + subjects);
   }
 
+  /** Returns the line about the subjects that only the agent measures, if some pods lack it. */
+  public Optional<String> agentLine() {
+    List<String> pods = PodState.names(context.podsWithoutAgent());
+    if (pods.isEmpty()) {
+      return Optional.empty();
+    }
+    String where = pods.size() == context.kafkaPods().size() ? "" : " in " + NameLists.joinNames(pods);
+    return Optional.of("  agent: off" + where
+        + ", so these are not checked: heap, connections, clocks, slow or hung disks, log files, and the loss of large packets");
+  }
+
   /** Returns the last line for a cluster without problems. */
   public String summary(ManifestDrift drift, Provisioning provisioning) {
     String name = context.committed().name();

@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.status.report;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.operations.status.diagnosis.WriteAvailability;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.Hold;
@@ -129,7 +130,7 @@ public record JsonReport(StatusContext context, ManifestDrift drift, Provisionin
         "ready",
         pod.isReady(),
         "restarts",
-        pod.restarts(),
+        pod.restarts(), "agent", pod.agent().runs(AgentPart.READINESS),
         "heap",
         usage.heap().map(JsonReport::spaceToJson).orElse(null),
         "connections",

@@ -122,6 +122,14 @@ final class CertificateMessages {
         .withTraits(Trait.EDITS_MANIFESTS);
   }
 
+  static Problem changedSecret(StatusContext context) {
+    return Problem.warning("A TLS Secret has changed since Kafka read it")
+        .withEffect("will use the previous certificate and CAs until a restart")
+        .withHelp(new Advice(context).restartAllPods())
+        .withRule("KK5020")
+        .withTraits(Trait.EDITS_MANIFESTS);
+  }
+
   static Problem expiringCertificate(StatusContext context, String expiry) {
     Advice advice = new Advice(context);
     return Problem.warning("The certificate of Kafka expires on " + expiry)

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports certificates that Kafka rejects, or that are in use and about to expire. Pods that were
- * generated with older defaults or come from third-party manifests do not reload certificates, and
- * keep using the certificate that they started with.
+ * Reports certificates that Kafka rejects, or that are in use and about to expire. Pods
+ * without {@code node.jar} keep using the certificate that they started with.
  */
 public record CertificateProblems(StatusContext context) {
   static final String EXPIRY_RULE = "KK5020";
@@ -77,8 +76,11 @@ public record CertificateProblems(StatusContext context) {
           .or(() -> diagnoseOverdueRenewal(certificate, secret))
           .ifPresent(problems::add);
     }
-    if (context.certificatesInUse().isEmpty()) {
+    if (context.certificatesInUse().isEmpty() && !context.committed().hasKind("Certificate")) {
       context.mountedCertificate().flatMap(this::diagnoseExpiry).ifPresent(problems::add);
+    }
+    if (problems.isEmpty()) {
+      diagnoseChangedSecret().ifPresent(problems::add);
     }
     problems.addAll(new CaProblems(context).findProblems());
     return problems;
@@ -139,8 +141,7 @@ public record CertificateProblems(StatusContext context) {
   private Optional<Problem> diagnoseExpiry(X509Certificate certificate) {
     Instant start = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
-    List<String> older =
-        context.podNames(pod -> pod.runningSince().filter(start::isAfter).isPresent());
+    List<String> older = PodState.names(podsWithFilesOlderThan(start));
     if (!older.isEmpty()) {
       return Optional.of(CertificateMessages.olderCertificate(context).withPods(older));
     }
@@ -151,6 +152,27 @@ public record CertificateProblems(StatusContext context) {
     return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
         ? Optional.empty()
         : Optional.of(CertificateMessages.expiringCertificate(context, Timestamps.format(end)));
+  }
+
+  /**
+   * Reports the changes that the node certificate's dates do not show: a backdated renewal, another
+   * CA, or a listener's certificate.
+   */
+  private Optional<Problem> diagnoseChangedSecret() {
+    List<PodState> pods = context.details().certificateFiles().lastWrite()
+        .map(this::podsWithFilesOlderThan)
+        .orElse(List.of());
+    // The time is from the longest-running broker. If that broker is newer, nothing has changed.
+    boolean hasChanged = pods.stream().anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    boolean awaitsUpdate = pods.stream().allMatch(pod -> context.workloadOf(pod).filter(pod::hasOldRevision).isPresent());
+    if (!context.committed().isGenerated() || !hasChanged || awaitsUpdate) {
+      return Optional.empty();
+    }
+    return Optional.of(CertificateMessages.changedSecret(context).withPods(PodState.names(pods)));
+  }
+
+  private List<PodState> podsWithFilesOlderThan(Instant time) {
+    return context.kafkaPods(pod -> !pod.reloadsCertificates() && pod.runningSince().filter(time::isAfter).isPresent());
   }
 
   private Optional<Problem> diagnoseMissedRenewal(K8sObject certificate, Validity validity) {
@@ -176,10 +198,8 @@ public record CertificateProblems(StatusContext context) {
   /** Reports pods that started before the last renewal and do not reload certificates. */
   private Optional<Problem> diagnoseOutdatedPods(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
-    List<PodState> pods = context.kafkaPods().stream()
-        .filter(pod -> pod.requiredObjects("Secret").contains(secret) && !pod.reloadsCertificates())
-        .filter(pod -> pod.runningSince().filter(validity.start()::isAfter).isPresent())
-        .toList();
+    List<PodState> pods = podsWithFilesOlderThan(validity.start()).stream()
+        .filter(pod -> pod.requiredObjects("Secret").contains(secret)).toList();
     String together = new PodDeletion(context).simultaneousRestartAdvice(pods);
     return pods.stream()
         .map(pod -> validity.estimateExpiryIfLoadedAt(pod.runningSince().orElseThrow()))

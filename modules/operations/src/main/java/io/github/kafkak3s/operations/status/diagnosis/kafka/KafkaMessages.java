@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
+import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
@@ -25,6 +26,12 @@ final class KafkaMessages {
             "keep the disk of " + survivors + ", because it has the only copy of the metadata",
             "follow docs/replace-a-disk.md, \"If two of three controllers have lost their"
                 + " disks\"");
+  }
+
+  static Problem stillBootstrapping(StatusContext context) {
+    return Problem.info("The cluster has formed, but bootstrap is still true. Controllers that lose their disks could form a new cluster, which erases all topics")
+        .withHelp(new Advice(context).edit("set \"bootstrap: false\"") + ". No pod restarts")
+        .withTraits(Trait.NOTICE);
   }
 
   static Problem offlinePartitions(String partitions, String brokers) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
@@ -99,6 +100,17 @@ public record KafkaProblems(
         controllers.all().stream().filter(pod -> !empty.contains(pod)).toList();
     return Optional.of(
         KafkaMessages.lostDisks(empty.size(), all, NameLists.joinNames(others)).withPods(empty));
+  }
+
+  /** Reports that {@code bootstrap: false} is due, if nothing else guards the metadata. */
+  public Optional<Problem> diagnoseOpenBootstrap() {
+    boolean isOpen = context.committed().controllers().stream()
+        .anyMatch(node -> node.formatCommand().guard() == FormatCommand.EmptyDiskGuard.OPEN_POLICY);
+    // A controller that has never started still has to format its disk.
+    boolean hasFormed = kafka.leader().isPresent() && context.podNames(PodState::isReady).containsAll(controllers.all());
+    return isOpen && hasFormed && context.committed().nodes().size() > 1
+        ? Optional.of(KafkaMessages.stillBootstrapping(context))
+        : Optional.empty();
   }
 
   /**

@@ -40,6 +40,16 @@ final class OfflineMessages {
                 + electCommand);
   }
 
+  static Problem awaitsUncleanElection(String partitions, String absent, String electCommand) {
+    return KafkaMessages.offlinePartitions(partitions, absent)
+        .withHelp(
+            absent.isEmpty()
+                ? "wait two minutes, because Kafka elects the last leader once it has registered"
+                : Help.sentences(startAgain(absent), "without the agent, Kafka waits for the last leader or an in-sync replica"),
+            "the last resort is an unclean election. It takes the first running replica of every offline partition, however short its log is",
+            "to discard all records that this replica lacks for good, including acknowledged records, run " + electCommand);
+  }
+
   static String ignoresHeldLogs(String pods) {
     return "with defaults version 13 or earlier, an election ignores held brokers. It also discards"
         + " the records of these partitions that are only on " + pods;

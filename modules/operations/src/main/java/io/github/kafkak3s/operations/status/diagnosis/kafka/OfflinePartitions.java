@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.kafka;
 
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.NewDiskProtection;
 import io.github.kafkak3s.operations.status.advice.BackupAdvice;
 import io.github.kafkak3s.operations.status.advice.DiskDeletion;
@@ -18,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains how replicated partitions without a leader come back. The brokers elect a leader by
- * themselves if that loses nothing, so the advice here is for the cases in which a person must
+ * Explains how replicated partitions without a leader come back. The agent elects a leader by
+ * itself if that loses nothing, so the advice here is for the cases in which a person must
  * decide. It is ordered by cost: start the absent brokers, request an election, override a hold.
  */
 final class OfflinePartitions {
@@ -59,13 +60,14 @@ final class OfflinePartitions {
 
   /** Returns the problem with the advice that fits the running and the held replicas. */
   Problem diagnose(Problem general) {
-    Problem problem = context.committed().protectsNewDisks() ? advise().orElse(general) : general;
+    boolean hasProcedure = context.committed().protectsNewDisks() || context.isAgentOff();
+    Problem problem = hasProcedure ? advise().orElse(general) : general;
     return problem.withMoreHelp(new DiskDeletion(context).erasureWarning());
   }
 
   private Optional<Problem> advise() {
     if (!running.isEmpty()) {
-      return Optional.of(adviseElection(running.get(0)));
+      return Optional.of(running.stream().filter(this::canElect).findFirst().map(this::adviseElection).orElseGet(this::adviseUncleanElection));
     }
     String restore = new BackupAdvice(context).forLostRecords().orElse("");
     Optional<Problem> shortLogs = overrideCommand(Reason.SHORT_LOG)
@@ -76,6 +78,16 @@ final class OfflinePartitions {
     }
     return overrideCommand(Reason.NEW_DISK)
         .map(start -> OfflineMessages.hasNoRunningReplica(partitions, absent, start, restore));
+  }
+
+  /** An agent that the manifests have just turned off still takes requests. */
+  private boolean canElect(PodState pod) {
+    return context.runs(pod, AgentPart.LOG_GUARD) || context.findings(pod).reportsHooks();
+  }
+
+  private Problem adviseUncleanElection() {
+    String elect = commands.tool("kafka-leader-election", "", "--election-type unclean --all-topic-partitions");
+    return OfflineMessages.awaitsUncleanElection(partitions, absent, elect).withMoreHelp(overridesAfterElection());
   }
 
   private Problem adviseElection(PodState elector) {

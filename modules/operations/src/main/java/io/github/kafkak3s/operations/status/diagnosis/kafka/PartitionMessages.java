@@ -26,7 +26,7 @@ final class PartitionMessages {
         .withHelp(
             "do not stop another broker until this broker is in sync again",
             restartAdvice,
-            "if the error returns after a restart, verify the disks (docs/damaged-disks.md)");
+            "if the error returns after a restart, look for damaged files (docs/damaged-disks.md)");
   }
 
   static Problem futureTimestamps(String partitions, String listCommand) {

@@ -73,7 +73,7 @@ public final class ProcessMessages {
   }
 
   static Problem killedByProbe(StatusContext context, String container, String probe) {
-    String stalledStart = probe.equals("liveness") && context.committed().isGenerated()
+    String stalledStart = probe.equals("liveness") && context.committed().isGenerated() && !context.isAgentOff()
         ? "from defaults version 14, this probe also ends a start that has made no progress for 15 minutes"
         : "";
     return Problem.error("The kubelet kills container \"" + container + "\", because its " + probe
@@ -107,7 +107,7 @@ public final class ProcessMessages {
 
   static Problem killedWhileLoading(StatusContext context, String probe) {
     Advice advice = new Advice(context);
-    String upgrade = context.committed().isGenerated()
+    String upgrade = context.committed().isGenerated() && !context.committed().omitsAgent()
         ? "from defaults version 14, the probe waits as long as Kafka makes progress (docs/upgrading.md)"
         : "";
     return Problem.error("The " + probe + " probe kills Kafka before it has loaded its partitions")
