@@ -3,8 +3,10 @@ package io.github.kafkak3s;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,21 +19,45 @@ public final class DocumentationExamples {
   private static final Pattern JAVA_CLASS =
       Pattern.compile("^public class (\\w+)", Pattern.MULTILINE);
 
-  /**
-   * The documentation pages about ecosystem tools. The first page contains the kafka.yaml that all
-   * of these pages use.
-   */
+  /** The guides to ecosystem tools. Each starts with its part of kafka.yaml. */
   private static final List<String> ECOSYSTEM_PAGES =
-      List.of("ecosystem-tools", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
+      List.of("kafka-streams", "kafka-connect", "schema-registry", "web-ui");
 
   private DocumentationExamples() {}
 
+  /** Returns the files of all guides, with one kafka.yaml that has all their topics and users. */
   public static Map<String, String> readEcosystemExamples() throws IOException {
     Map<String, String> files = new TreeMap<>();
-    for (String page : ECOSYSTEM_PAGES) {
-      files.putAll(readExampleFiles(CaseFiles.repositoryRoot().resolve("docs/" + page + ".md")));
+    Set<String> topics = new LinkedHashSet<>();
+    Set<String> users = new LinkedHashSet<>();
+    for (String name : ECOSYSTEM_PAGES) {
+      Path page = CaseFiles.repositoryRoot().resolve("docs/" + name + ".md");
+      files.putAll(readExampleFiles(page));
+      topics.add(firstEntriesOf("topics", page));
+      users.add(firstEntriesOf("users", page));
     }
+    files.put("kafka.yaml", """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          version: 4.3.1
+          validatingAdmissionPolicy: true
+          nodePools:
+            kafka: {replicas: 3, storage: {size: 10Gi}}
+          tls: {secret: kafka-tls}
+          authentication: scram-sha-512
+          topics:%s
+          users:%s
+          extraManifests: [apps/*.yaml]
+        """.formatted(String.join("", topics), String.join("", users)));
     return files;
+  }
+
+  /** Returns the lines under a field of {@code spec}, each with its preceding line break. */
+  private static String firstEntriesOf(String field, Path page) throws IOException {
+    Matcher entries = Pattern.compile("\n  " + field + ":((\n    .*)+)").matcher(Files.readString(page).replace("\r\n", "\n"));
+    return entries.find() ? entries.group(1) : "";
   }
 
   /**

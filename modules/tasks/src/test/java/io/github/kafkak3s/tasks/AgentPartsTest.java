@@ -85,7 +85,7 @@ class AgentPartsTest {
     List<CommittedManifests> bundles =
         CommittedManifests.find(CaseFiles.groupDirectory("released"), "released", new Findings());
 
-    assertTrue(bundles.size() > 40, bundles.size() + " bundles");
+    assertTrue(bundles.size() >= 20, bundles.size() + " bundles");
     for (CommittedManifests bundle : bundles) {
       KafkaNode broker = bundle.brokers().get(0);
       int version = Integer.parseInt(

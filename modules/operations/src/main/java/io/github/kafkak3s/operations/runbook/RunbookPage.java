@@ -1,15 +1,16 @@
 package io.github.kafkak3s.operations.runbook;
 
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Adapts a runbook to a specific cluster by substituting the cluster's real names. Runbooks are
@@ -18,11 +19,16 @@ import java.util.stream.Stream;
  * uncommented for TLS clusters and removed otherwise.
  */
 public final class RunbookPage {
+  private static final Set<String> RUNBOOKS = Set.of("agent", "cert-manager", "consumer-groups", "damaged-disks", "declared-volumes", "earlier-builds", "empty-a-topic", "full-disks", "k3s-server-down", "kafka-tools", "kafka-upgrades", "kubernetes-nodes", "network-policies", "power-cut", "protection", "rebuild-k3s", "replace-a-disk", "rolling-updates", "rotating-the-ca", "running", "scaling", "security", "status", "stop-or-remove", "topics", "troubleshooting", "upgrading");
+
   private static final Pattern TLS_ONLY_LINE = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
   private static final String EXAMPLE_CLUSTER_SENTENCE =
       "This is for the cluster `kafka` in the namespace `kafka`.";
   private static final String SINGLE_BROKER_WARNING =
       " It has one broker, whose disk holds the only copy of every record.";
+
+  private static final String WITHOUT_AGENT_HEADING = "# Without the agent";
+  private static final String WITHOUT_AGENT_NOTICE = " **It has no agent, so first read \"Without the agent\" below.**";
 
   /** Matches a shell block or code span with a command for the example cluster. */
   private static final Pattern EXAMPLE_COMMAND =
@@ -67,22 +73,16 @@ public final class RunbookPage {
         text -> names.clusterName());
   }
 
-  /**
-   * Returns whether a page is a runbook. A runbook is recognized by the {@code explain} command
-   * that prints it, which appears in the page itself.
-   */
-  public static boolean isRunbook(String name, String page) {
-    return markerPattern(name).matcher(page).find();
+  /** Returns whether the page with the given name is written for the example cluster throughout. */
+  public static boolean isRunbook(String name) {
+    return RUNBOOKS.contains(name);
   }
 
-  /** Returns a pattern for the {@code explain} command that marks a page as a runbook. */
-  private static Pattern markerPattern(String name) {
-    return Pattern.compile("`mvn kafka-k3s:explain -Dpage=" + Pattern.quote(name) + "( [^`]*)?`");
-  }
+  
 
   /**
-   * Returns a runbook adapted to a cluster. The paragraph with the {@code explain} command is
-   * replaced by a sentence that names the cluster.
+   * Returns a runbook adapted to a cluster. A sentence after the title names the cluster, and a
+   * paragraph with the {@code explain} command for this page is removed.
    *
    * @param name the page name, for example {@code replace-a-disk}
    * @param page the page content
@@ -97,10 +97,13 @@ public final class RunbookPage {
         : EXAMPLE_CLUSTER_SENTENCE;
     String text =
         TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
-    return new RunbookPage(names)
-        .replaceExampleNames(Stream.of(text.split("\\R{2}", -1))
-            .map(paragraph -> isRunbook(name, paragraph) ? introduction : paragraph)
-            .collect(Collectors.joining("\n\n")));
+    if (new CommittedManifests(cluster).omitsAgent() && page.contains(WITHOUT_AGENT_HEADING)) {
+      introduction += WITHOUT_AGENT_NOTICE;
+    }
+    List<String> paragraphs = new ArrayList<>(List.of(new AgentCommands(cluster).omitUnavailable(text).split("\\R{2}", -1)));
+    paragraphs.removeIf(paragraph -> paragraph.contains("`mvn kafka-k3s:explain -Dpage=" + name + " "));
+    paragraphs.add(1, introduction);
+    return new RunbookPage(names).replaceExampleNames(String.join("\n\n", paragraphs));
   }
 
   /** Returns whether a page contains {@code kubectl} commands for the example cluster. */

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.runbook;
 
 import static io.github.kafkak3s.TextAssertions.assertContainsAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +13,13 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that runbooks are adapted to the names, ports and settings of a cluster. */
@@ -66,7 +69,7 @@ class RunbookPageTest {
         "upgrading"
       })
   void replacesAllExampleNames(String name) throws IOException {
-    assertTrue(RunbookPage.isRunbook(name, page(name)));
+    assertTrue(RunbookPage.isRunbook(name));
     String own = adaptedPage(name, "smallest", null);
     assertContainsAll(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
     assertFalse(own.contains("-Dpage=" + name));
@@ -86,9 +89,32 @@ class RunbookPageTest {
   }
 
   @Test
-  void pageIsRunbookOnlyIfItsExplainCommandNamesIt() {
-    assertTrue(RunbookPage.isRunbook("status", "Any text: `mvn kafka-k3s:explain -Dpage=status`"));
-    assertFalse(RunbookPage.isRunbook("kafka", "`mvn kafka-k3s:explain -Dpage=kafka-tools`"));
+  void noPageHasCommandForAbsentAgent() throws IOException {
+    ManifestModel cluster = cluster("without-agent");
+    Pattern agentCommand = Pattern.compile("(?m)(\\bexec |^ +--).*(/tmp/(?!provision/|voter)|may-format).*");
+    List<String> found = new ArrayList<>();
+    CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve("docs")).forEach((file, text) -> {
+      String name = file.replace(".md", "");
+      String printed = RunbookPage.isRunbook(name) ? RunbookPage.adaptRunbook(name, text, cluster, Optional.empty()) : text;
+      agentCommand.matcher(printed).results().forEach(line -> found.add(file + ": " + line.group()));
+    });
+    assertEquals(List.of(), found);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      power-cut       | without-agent | first read "Without the agent" | elect-leaders
+      power-cut       | smallest      | touch /tmp/elect-leaders       | Omitted
+      rotating-the-ca | without-agent | reset_users() {                | serial=
+      rotating-the-ca | secured       | serial=                        | Omitted
+      status          | without-agent | answers/cpu/kafka-1.txt        | cat /tmp/usage
+      replace-a-disk  | kafka-3.9     | sh /tmp/replicas verify        | may-format
+      """)
+  void omitsOnlyUnavailableCommands(String name, String bundle, String kept, String absent) throws IOException {
+    String text = adaptedPage(name, bundle, null);
+
+    assertContainsAll(text, kept);
+    assertFalse(text.contains(absent), text);
   }
 
   @Test

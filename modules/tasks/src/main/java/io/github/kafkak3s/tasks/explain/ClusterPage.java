@@ -52,7 +52,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
    */
   String fillInClusterNames(String text, Supplier<List<CommittedManifests>> clusters)
       throws TaskFailureException {
-    boolean isRunbook = RunbookPage.isRunbook(page, text);
+    boolean isRunbook = RunbookPage.isRunbook(page);
     if (!isRunbook && !(isRulePage() && RunbookPage.hasCommands(text))) {
       return text;
     }
