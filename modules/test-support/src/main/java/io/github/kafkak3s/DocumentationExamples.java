@@ -56,7 +56,8 @@ public final class DocumentationExamples {
 
   /** Returns the lines under a field of {@code spec}, each with its preceding line break. */
   private static String firstEntriesOf(String field, Path page) throws IOException {
-    Matcher entries = Pattern.compile("\n  " + field + ":((\n    .*)+)").matcher(Files.readString(page).replace("\r\n", "\n"));
+    Matcher entries = Pattern.compile("\n  " + field + ":((\n    .*)+)")
+        .matcher(Files.readString(page).replace("\r\n", "\n"));
     return entries.find() ? entries.group(1) : "";
   }
 

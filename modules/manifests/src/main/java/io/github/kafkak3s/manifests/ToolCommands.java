@@ -138,7 +138,7 @@ public record ToolCommands(
             arguments);
   }
 
-private static String formerConfigOption(String tool) {
+  private static String formerConfigOption(String tool) {
     return switch (tool) {
       case "kafka-cluster" -> "--config";
       case "kafka-leader-election" -> "--admin.config";

@@ -53,6 +53,7 @@ final class AgentBundles {
 
   static ManifestModel modelOf(Path project, String fields) throws IOException {
     Bundle bundle = compile(project, fields).bundles().get(0);
-    return CommittedManifests.of(ManifestSet.of(bundle, "deploy/bus", new Findings())).bundle();
+    return CommittedManifests.of(ManifestSet.of(bundle, "deploy/bus", new Findings()))
+        .bundle();
   }
 }

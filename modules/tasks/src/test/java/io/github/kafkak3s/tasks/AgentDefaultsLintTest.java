@@ -55,8 +55,6 @@ class AgentDefaultsLintTest {
     assertEquals("", lint(field, "KK7001"));
   }
 
-  
-
   private String lint(String field, String rules) throws IOException {
     Compilation compilation = AgentBundles.compile(project, field);
     return CompiledBundles.lint(compilation, new Findings()).findings().stream()

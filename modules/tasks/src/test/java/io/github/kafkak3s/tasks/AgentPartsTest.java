@@ -59,7 +59,8 @@ class AgentPartsTest {
       add     | env/-     | {name: JAVA_TOOL_OPTIONS, value: -Dkafka-k3s.peerChecks=false} | PEER_CHECKS | ACTIVE
       add     | args/-    | --override=authorizer.class.name=org.example.Own        | SPACE_GUARD | INACTIVE
       """)
-  void readsPatchedContainer(String op, String path, String value, AgentPart part, Agent.State expected)
+  void readsPatchedContainer(
+      String op, String path, String value, AgentPart part, Agent.State expected)
       throws IOException {
     assertEquals(expected, agentOf(patch(operation(op, path, value))).stateOf(part));
   }
@@ -69,7 +70,8 @@ class AgentPartsTest {
     Agent replaced = agentOf(patch(
         operation("replace", "command/5", "A=b"),
         operation("add", "env/-", SECRET_VARIABLE.formatted("KAFKA_OPTS"))));
-    Agent extended = agentOf(patch(operation("add", "env/-", SECRET_VARIABLE.formatted("EXTRA_ARGS"))));
+    Agent extended =
+        agentOf(patch(operation("add", "env/-", SECRET_VARIABLE.formatted("EXTRA_ARGS"))));
 
     assertEquals(Agent.State.UNKNOWN, replaced.stateOf(AgentPart.READINESS));
     assertEquals(Agent.State.ACTIVE, extended.stateOf(AgentPart.READINESS));
@@ -79,9 +81,24 @@ class AgentPartsTest {
   @Test
   void releasedBrokersHaveThePartsOfTheirDefaultsVersion() {
     Map<AgentPart, Integer> firstVersions = Map.of(
-        AgentPart.PORT, 10, AgentPart.JVM_RECOVERY, 10, AgentPart.LOG_GUARD, 11, AgentPart.DISK_WATCHDOG, 11,
-        AgentPart.PRODUCER_ID_LIMIT, 11, AgentPart.PEER_ADDRESSES, 12, AgentPart.PEER_CHECKS, 13,
-        AgentPart.START_PROGRESS, 14, AgentPart.SPACE_GUARD, 14);
+        AgentPart.PORT,
+        10,
+        AgentPart.JVM_RECOVERY,
+        10,
+        AgentPart.LOG_GUARD,
+        11,
+        AgentPart.DISK_WATCHDOG,
+        11,
+        AgentPart.PRODUCER_ID_LIMIT,
+        11,
+        AgentPart.PEER_ADDRESSES,
+        12,
+        AgentPart.PEER_CHECKS,
+        13,
+        AgentPart.START_PROGRESS,
+        14,
+        AgentPart.SPACE_GUARD,
+        14);
     List<CommittedManifests> bundles =
         CommittedManifests.find(CaseFiles.groupDirectory("released"), "released", new Findings());
 

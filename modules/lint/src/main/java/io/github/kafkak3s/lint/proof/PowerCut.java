@@ -105,8 +105,7 @@ public record PowerCut(
     return Optional.of(new PowerCut(
         losses,
         ignored.stream().findFirst(),
-        cluster.brokers().size() > 1
-            && !Agent.runsOnAll(cluster.brokers(), AgentPart.LOG_GUARD)));
+        cluster.brokers().size() > 1 && !Agent.runsOnAll(cluster.brokers(), AgentPart.LOG_GUARD)));
   }
 
   /** A log is synced at the scheduler's first run after its interval has passed. */

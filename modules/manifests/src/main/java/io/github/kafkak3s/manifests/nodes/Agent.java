@@ -56,8 +56,8 @@ public final class Agent {
       Map<String, ShellText> setVariables,
       boolean areAllKnown,
       Function<AgentPart, State> configuration) {
-    this.variables =
-        name -> setVariables.getOrDefault(name, areAllKnown ? ShellText.of("") : ShellText.unknown());
+    this.variables = name ->
+        setVariables.getOrDefault(name, areAllKnown ? ShellText.of("") : ShellText.unknown());
     this.configuration = configuration;
     // Of the variables that an unreadable source might set, only KAFKA_OPTS counts. Otherwise, any
     // envFrom would make all parts unknown.
@@ -93,7 +93,9 @@ public final class Agent {
     for (YamlNode entry : container.itemsAt("env")) {
       variables.put(
           entry.textAt("name"),
-          entry.at("valueFrom") == null ? ShellText.of(entry.textAt("value")) : ShellText.unknown());
+          entry.at("valueFrom") == null
+              ? ShellText.of(entry.textAt("value"))
+              : ShellText.unknown());
     }
     List<String> command = container.textsAt("command");
     command.stream()
@@ -166,7 +168,8 @@ public final class Agent {
       case FORMAT_GUARD -> State.ACTIVE;
       case CERTIFICATE_RELOAD, TOKEN_VALIDATOR -> classes();
       case PORT -> loaded().and(variableMatches(PORT_VARIABLE, "[0-9]{1,5}"));
-      default -> loaded().and(part.property().map(name -> enabled(part, name)).orElse(State.ACTIVE));
+      default ->
+        loaded().and(part.property().map(name -> enabled(part, name)).orElse(State.ACTIVE));
     };
     return inJvm.and(configuration.apply(part));
   }

@@ -9,6 +9,4 @@ public final class AutomaticRecovery {
   public static final String DISABLING_OPTION = OPTION_PREFIX + "false";
 
   private AutomaticRecovery() {}
-
-  
 }

@@ -1,8 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
-/**
- * The files and policy lines of {@link AgentPart#LOG_GUARD}.
- */
+/** The files and policy lines of {@link AgentPart#LOG_GUARD}. */
 public final class NewDiskProtection {
   /** The start of a policy line such as {@code broker.0=host:9094}. */
   public static final String BROKER_KEY_PREFIX = "broker.";
@@ -19,6 +17,4 @@ public final class NewDiskProtection {
   public static final String RUNNING_REPLICAS_FILE = "running-replicas.json";
 
   private NewDiskProtection() {}
-
-  
 }

@@ -24,6 +24,4 @@ public final class PeerHostsFile {
   public static final List<String> JVM_OPTIONS = List.of(AGENT_OPTION, "-Dsun.net.inetaddr.ttl=1");
 
   private PeerHostsFile() {}
-
-  
 }

@@ -42,6 +42,4 @@ public final class SpaceGuard {
   }
 
   private SpaceGuard() {}
-
-  
 }

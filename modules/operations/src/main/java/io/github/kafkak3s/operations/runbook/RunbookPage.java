@@ -19,7 +19,34 @@ import java.util.regex.Pattern;
  * uncommented for TLS clusters and removed otherwise.
  */
 public final class RunbookPage {
-  private static final Set<String> RUNBOOKS = Set.of("agent", "cert-manager", "consumer-groups", "damaged-disks", "declared-volumes", "earlier-builds", "empty-a-topic", "full-disks", "k3s-server-down", "kafka-tools", "kafka-upgrades", "kubernetes-nodes", "network-policies", "power-cut", "protection", "rebuild-k3s", "replace-a-disk", "rolling-updates", "rotating-the-ca", "running", "scaling", "security", "status", "stop-or-remove", "topics", "troubleshooting", "upgrading");
+  private static final Set<String> RUNBOOKS = Set.of(
+      "agent",
+      "cert-manager",
+      "consumer-groups",
+      "damaged-disks",
+      "declared-volumes",
+      "earlier-builds",
+      "empty-a-topic",
+      "full-disks",
+      "k3s-server-down",
+      "kafka-tools",
+      "kafka-upgrades",
+      "kubernetes-nodes",
+      "network-policies",
+      "power-cut",
+      "protection",
+      "rebuild-k3s",
+      "replace-a-disk",
+      "rolling-updates",
+      "rotating-the-ca",
+      "running",
+      "scaling",
+      "security",
+      "status",
+      "stop-or-remove",
+      "topics",
+      "troubleshooting",
+      "upgrading");
 
   private static final Pattern TLS_ONLY_LINE = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
   private static final String EXAMPLE_CLUSTER_SENTENCE =
@@ -28,7 +55,8 @@ public final class RunbookPage {
       " It has one broker, whose disk holds the only copy of every record.";
 
   private static final String WITHOUT_AGENT_HEADING = "# Without the agent";
-  private static final String WITHOUT_AGENT_NOTICE = " **It has no agent, so first read \"Without the agent\" below.**";
+  private static final String WITHOUT_AGENT_NOTICE =
+      " **It has no agent, so first read \"Without the agent\" below.**";
 
   /** Matches a shell block or code span with a command for the example cluster. */
   private static final Pattern EXAMPLE_COMMAND =
@@ -78,8 +106,6 @@ public final class RunbookPage {
     return RUNBOOKS.contains(name);
   }
 
-  
-
   /**
    * Returns a runbook adapted to a cluster. A sentence after the title names the cluster, and a
    * paragraph with the {@code explain} command for this page is removed.
@@ -100,8 +126,10 @@ public final class RunbookPage {
     if (new CommittedManifests(cluster).omitsAgent() && page.contains(WITHOUT_AGENT_HEADING)) {
       introduction += WITHOUT_AGENT_NOTICE;
     }
-    List<String> paragraphs = new ArrayList<>(List.of(new AgentCommands(cluster).omitUnavailable(text).split("\\R{2}", -1)));
-    paragraphs.removeIf(paragraph -> paragraph.contains("`mvn kafka-k3s:explain -Dpage=" + name + " "));
+    List<String> paragraphs = new ArrayList<>(
+        List.of(new AgentCommands(cluster).omitUnavailable(text).split("\\R{2}", -1)));
+    paragraphs.removeIf(
+        paragraph -> paragraph.contains("`mvn kafka-k3s:explain -Dpage=" + name + " "));
     paragraphs.add(1, introduction);
     return new RunbookPage(names).replaceExampleNames(String.join("\n\n", paragraphs));
   }

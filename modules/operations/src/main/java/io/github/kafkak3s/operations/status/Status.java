@@ -84,7 +84,7 @@ public record Status(
     console.usageTable().forEach(lines);
     console.serviceTable().forEach(lines);
     console.verificationLine().ifPresent(lines);
-console.agentLine().ifPresent(lines);
+    console.agentLine().ifPresent(lines);
     List<Problem> problems =
         new Diagnosis(context, differences, moves, provisioning, backups).findProblems();
     console.uncheckedLine(provisioning).ifPresent(lines);

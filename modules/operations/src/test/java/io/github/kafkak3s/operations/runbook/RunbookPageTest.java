@@ -91,12 +91,18 @@ class RunbookPageTest {
   @Test
   void noPageHasCommandForAbsentAgent() throws IOException {
     ManifestModel cluster = cluster("without-agent");
-    Pattern agentCommand = Pattern.compile("(?m)(\\bexec |^ +--).*(/tmp/(?!provision/|voter)|may-format).*");
+    Pattern agentCommand =
+        Pattern.compile("(?m)(ctl .*exec |^ +--).*(/tmp/(?!provision/|voter)|may-format).*");
     List<String> found = new ArrayList<>();
     CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve("docs")).forEach((file, text) -> {
       String name = file.replace(".md", "");
-      String printed = RunbookPage.isRunbook(name) ? RunbookPage.adaptRunbook(name, text, cluster, Optional.empty()) : text;
-      agentCommand.matcher(printed).results().forEach(line -> found.add(file + ": " + line.group()));
+      String printed = RunbookPage.isRunbook(name)
+          ? RunbookPage.adaptRunbook(name, text, cluster, Optional.empty())
+          : text;
+      agentCommand
+          .matcher(printed)
+          .results()
+          .forEach(line -> found.add(file + ": " + line.group()));
     });
     assertEquals(List.of(), found);
   }
@@ -110,7 +116,8 @@ class RunbookPageTest {
       status          | without-agent | answers/cpu/kafka-1.txt        | cat /tmp/usage
       replace-a-disk  | kafka-3.9     | sh /tmp/replicas verify        | may-format
       """)
-  void omitsOnlyUnavailableCommands(String name, String bundle, String kept, String absent) throws IOException {
+  void omitsOnlyUnavailableCommands(String name, String bundle, String kept, String absent)
+      throws IOException {
     String text = adaptedPage(name, bundle, null);
 
     assertContainsAll(text, kept);

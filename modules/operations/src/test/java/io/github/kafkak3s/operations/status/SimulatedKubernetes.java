@@ -130,7 +130,8 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   /** Gives some pods the containers of another bundle, as in the middle of a rolling update. */
   SimulatedKubernetes withContainersOf(CommittedManifests other, List<String> pods) {
-    Object containers = YamlTrees.toSortedTree(other.kafkaWorkloads().get(0).podSpec().at("containers"));
+    Object containers =
+        YamlTrees.toSortedTree(other.kafkaWorkloads().get(0).podSpec().at("containers"));
     pods.stream()
         .map(pod -> objects.get("Pod/" + pod))
         .filter(Objects::nonNull)

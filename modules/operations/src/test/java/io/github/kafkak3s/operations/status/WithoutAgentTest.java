@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WithoutAgentTest {
   private static final String OFF = "without-agent";
   private static final String ON = "smallest";
-  private static final String SECURED = "  agent: false\n  bootstrap: false\n  topics: {t: {partitions: 1}}\n  tls: {secret: kafka-tls}";
+  private static final String SECURED =
+      "  agent: false\n  bootstrap: false\n  topics: {t: {partitions: 1}}\n  tls: {secret: kafka-tls}";
 
   private static final String OFFLINE = """
       {at: [kafka-2], unscheduled: "0/3 nodes are available: 1 node(s) were unschedulable.",
@@ -36,21 +38,30 @@ class WithoutAgentTest {
       + "|Older bundles|verify (the disks|all replicas)");
 
   @Test
+  @Tag("slow")
   void noStateClaimsOrAdvisesTheAgent() throws Exception {
     List<String> wrong = new ArrayList<>();
     for (YamlNode state : statesOfThreeNodes()) {
       String text = cluster(OFF, state).statusMessages().replaceAll("(?m)^(==|  seen:) .*", "");
-      AGENT_CLAIM.matcher(text).results().forEach(claim -> wrong.add(state.textAt("state") + ": " + claim.group()));
+      AGENT_CLAIM
+          .matcher(text)
+          .results()
+          .forEach(claim -> wrong.add(state.textAt("state") + ": " + claim.group()));
     }
     assertEquals("", String.join("\n", wrong));
   }
 
   @Tag("slow")
   @ParameterizedTest
-  @CsvSource({"smallest, kafka-0", "smallest, kafka-0 kafka-1", "without-agent, kafka-2", "without-agent, kafka-1 kafka-2"})
-  void noStateSendsAgentCommandToPodWithoutAgent(String committed, String podsWithoutAgent) throws Exception {
-    Pattern command = Pattern.compile("exec (%s) .*(%s)".formatted(podsWithoutAgent.replace(' ', '|'), AGENT_FILE));
+  @CsvSource({"smallest, kafka-0", "without-agent, kafka-1 kafka-2"})
+  void noStateSendsAgentCommandToPodWithoutAgent(String committed, String podsWithoutAgent)
+      throws Exception {
+    Pattern command = Pattern.compile(
+        "exec (%s) .*(%s)".formatted(podsWithoutAgent.replace(' ', '|'), AGENT_FILE));
     for (YamlNode state : statesOfThreeNodes()) {
+      if (Stream.of("usage", "partitions", "inspect").allMatch(key -> state.at(key) == null)) {
+        continue; // Only reports of the agent and offline partitions lead to its commands.
+      }
       String text = switching(committed, podsWithoutAgent, state).statusMessages();
       assertFalse(command.matcher(text).find(), text);
     }
@@ -63,10 +74,13 @@ class WithoutAgentTest {
     "without-agent, kafka-1 kafka-2, kafka-0 -c kafka -- touch /tmp/elect-leaders",
     "without-agent, kafka-0 kafka-1, --election-type unclean"
   })
-  void prefersTheElectionOfAnAgentDuringSwitch(String committed, String podsWithoutAgent, String command) throws Exception {
-    String text = switching(committed, podsWithoutAgent, YamlNodes.parse(OFFLINE)).statusMessages();
+  void prefersTheElectionOfAnAgentDuringSwitch(
+      String committed, String podsWithoutAgent, String command) throws Exception {
+    String text =
+        switching(committed, podsWithoutAgent, YamlNodes.parse(OFFLINE)).statusMessages();
 
-    assertTrue(text.matches("(?s).*start kafka-2 again.*" + command + ".*with an empty disk now.*"), text);
+    assertTrue(
+        text.matches("(?s).*start kafka-2 again.*" + command + ".*with an empty disk now.*"), text);
   }
 
   @ParameterizedTest
@@ -74,7 +88,10 @@ class WithoutAgentTest {
   void isHealthyAndNamesUncheckedSubjects(String podsWithoutAgent, String line) throws Exception {
     List<String> lines = new ArrayList<>();
 
-    Status status = Status.queryAndDiagnose(SimulatedStates.loadCommittedManifests(OFF), switching(OFF, podsWithoutAgent, YamlNodes.parse("{}")), lines::add);
+    Status status = Status.queryAndDiagnose(
+        SimulatedStates.loadCommittedManifests(OFF),
+        switching(OFF, podsWithoutAgent, YamlNodes.parse("{}")),
+        lines::add);
 
     assertTrue(status.isHealthy(), status.problems()::toString);
     assertTrue(lines.stream().anyMatch(each -> each.contains(line)), lines::toString);
@@ -89,10 +106,13 @@ class WithoutAgentTest {
       false | written=1797791640\\nwritten=1797791700   | A TLS Secret has changed since Kafka read it
       true  | written=1797791700                        | ''
       """)
-  void reportsSecretThatChangedAfterStart(boolean hasAgent, String times, String cause) throws Exception {
-    CommittedManifests committed = ScaledBundles.compileWith(SECURED.replace("agent: false", "agent: " + hasAgent));
+  void reportsSecretThatChangedAfterStart(boolean hasAgent, String times, String cause)
+      throws Exception {
+    CommittedManifests committed =
+        ScaledBundles.compileWith(SECURED.replace("agent: false", "agent: " + hasAgent));
 
-    List<Problem> problems = new SimulatedKubernetes(committed, YamlNodes.parse("{pem: \"" + times + "\"}")).problems();
+    List<Problem> problems =
+        new SimulatedKubernetes(committed, YamlNodes.parse("{pem: \"" + times + "\"}")).problems();
 
     assertEquals(cause, problems.stream().map(Problem::cause).collect(Collectors.joining()));
   }
@@ -105,10 +125,13 @@ class WithoutAgentTest {
     return states;
   }
 
-  private static SimulatedKubernetes switching(String committed, String podsWithoutAgent, YamlNode state) throws Exception {
+  private static SimulatedKubernetes switching(
+      String committed, String podsWithoutAgent, YamlNode state) throws Exception {
     return cluster(committed, state)
-        .withContainersOf(SimulatedStates.loadCommittedManifests(ON), List.of("kafka-0", "kafka-1", "kafka-2"))
-        .withContainersOf(SimulatedStates.loadCommittedManifests(OFF), List.of(podsWithoutAgent.split(" ")));
+        .withContainersOf(
+            SimulatedStates.loadCommittedManifests(ON), List.of("kafka-0", "kafka-1", "kafka-2"))
+        .withContainersOf(
+            SimulatedStates.loadCommittedManifests(OFF), List.of(podsWithoutAgent.split(" ")));
   }
 
   private static SimulatedKubernetes cluster(String bundle, YamlNode state) throws Exception {

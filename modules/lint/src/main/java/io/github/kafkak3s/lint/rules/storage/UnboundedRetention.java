@@ -60,7 +60,9 @@ public final class UnboundedRetention implements LintRule {
   }
 
   private static String effectOfFullDisk(KafkaNode node) {
-    return node.agent().runs(AgentPart.SPACE_GUARD) ? "the brokers reject all writes" : "the broker exits";
+    return node.agent().runs(AgentPart.SPACE_GUARD)
+        ? "the brokers reject all writes"
+        : "the broker exits";
   }
 
   /** Reports retention size limits that add up to more than the disk can hold. */

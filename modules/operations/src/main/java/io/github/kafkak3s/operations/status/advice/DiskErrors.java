@@ -203,7 +203,8 @@ public final class DiskErrors {
               .withQuotedValues(match.group(1))),
       KnownError.of(
           ReleasedMessage.HELD_WITHOUT_AGENT,
-          (error, match) -> Problem.error("The agent was turned off while it held this Kafka node back, whose start could erase records")
+          (error, match) -> Problem.error(
+                  "The agent was turned off while it held this Kafka node back, whose start could erase records")
               .withHelp(
                   error.advice().edit("keep all files, and set \"agent: true\""),
                   "turn the agent off again once all pods are ready")
@@ -211,7 +212,8 @@ public final class DiskErrors {
       KnownError.when(
           ReleasedMessage.FORMATTING_FORBIDDEN.pattern().pattern(),
           error -> error.context().committed().omitsAgent(),
-          (error, match) -> Problem.error(FORMATTING_FORBIDDEN).withHelp(new ManualFormat(error.context()).advise(error.pod()))),
+          (error, match) -> Problem.error(FORMATTING_FORBIDDEN)
+              .withHelp(new ManualFormat(error.context()).advise(error.pod()))),
       // Occurs with Kafka 3.9 and 4.0, and with manifests from older plugin versions.
       KnownError.of(
           ReleasedMessage.FORMATTING_FORBIDDEN,

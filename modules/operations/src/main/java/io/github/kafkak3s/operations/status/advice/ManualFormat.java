@@ -27,6 +27,9 @@ record ManualFormat(StatusContext context) {
 
   private boolean mayEraseReplicas() {
     return !context.kafka().topics().isKnown()
-        || !context.kafka().partitions(each -> !each.hasLeader() && each.replicas().size() > 1).isEmpty();
+        || !context
+            .kafka()
+            .partitions(each -> !each.hasLeader() && each.replicas().size() > 1)
+            .isEmpty();
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The advice to verify disks and to repair replicas, which depends on the pods' defaults version.
  */
 public record ReplicaRepair(StatusContext context) {
-  
+
   private static final String KEEP_DISKS =
       "do not replace any disk yet, because a new disk can copy the damage";
   private static final int MAX_COMMANDS = 10;
@@ -62,8 +62,7 @@ public record ReplicaRepair(StatusContext context) {
   private Optional<String> verifyCommand(List<String> excludedPods) {
     return new PodCommands(context)
         .runningBrokers().stream()
-            .filter(pod ->
-                !excludedPods.contains(pod.name()) && hasCommands(pod))
+            .filter(pod -> !excludedPods.contains(pod.name()) && hasCommands(pod))
             .findFirst()
             .map(pod -> command(pod, "verify"));
   }
@@ -72,7 +71,7 @@ public record ReplicaRepair(StatusContext context) {
     return new PodCommands(context).exec(pod, "sh /tmp/replicas " + arguments).orElseThrow();
   }
 
-private String manualRepair() {
+  private String manualRepair() {
     return "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"%s\""
         .formatted(context.isAgentOff() ? "Without the agent" : "Older bundles");
   }

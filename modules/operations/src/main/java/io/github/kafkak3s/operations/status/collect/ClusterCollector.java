@@ -128,7 +128,9 @@ public final class ClusterCollector {
       Instant time) {
     Map<String, CompletableFuture<NodeUsage>> reports = new HashMap<>();
     for (PodState pod : committed.selectKafkaPods(live.pods())) {
-      if (committed.isGenerated() && !pod.agent().isAbsent() && (pod.isServing() || pod.runningContainer().isPresent())) {
+      if (committed.isGenerated()
+          && !pod.agent().isAbsent()
+          && (pod.isServing() || pod.runningContainer().isPresent())) {
         reports.put(
             pod.name(),
             Background.run(

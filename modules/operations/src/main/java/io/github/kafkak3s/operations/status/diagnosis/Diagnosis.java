@@ -205,7 +205,7 @@ public final class Diagnosis {
         Check.FAILED_FETCHERS,
         earlier -> abandoned.diagnoseFetchers(affectedPods(earlier, Problem::isError)));
     results.put(Check.OPEN_BOOTSTRAP, kafkaProblems.diagnoseOpenBootstrap());
-results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
+    results.put(Check.FEATURES, new FeatureProblems(context).diagnoseUnfinishedUpgrade());
   }
 
   private void checkAgents() {

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 public record MountedCertificates(
     List<X509Certificate> certificates,
     List<CertificateInUse> inUse,
-    Optional<Instant> lastCaChange, Optional<Instant> lastWrite) {
+    Optional<Instant> lastCaChange,
+    Optional<Instant> lastWrite) {
   private static final Pattern WRITE_TIME = Pattern.compile("(?m)^written=([0-9]{1,12})$");
 
   /** Parses a pod's certificate reload state, followed by its PEM files and their times. */
@@ -33,7 +34,11 @@ public record MountedCertificates(
             .findAll(text)
             .flatMap(line -> Timestamps.parse(line.group(1)).stream())
             .max(Comparator.naturalOrder()),
- WRITE_TIME.matcher(text).results().map(line -> Instant.ofEpochSecond(Long.parseLong(line.group(1)))).max(Comparator.naturalOrder()));
+        WRITE_TIME
+            .matcher(text)
+            .results()
+            .map(line -> Instant.ofEpochSecond(Long.parseLong(line.group(1))))
+            .max(Comparator.naturalOrder()));
   }
 
   private static List<X509Certificate> parsePem(String text) {

@@ -51,9 +51,11 @@ public record ConsoleReport(StatusContext context) {
     if (pods.isEmpty()) {
       return Optional.empty();
     }
-    String where = pods.size() == context.kafkaPods().size() ? "" : " in " + NameLists.joinNames(pods);
-    return Optional.of("  agent: off" + where
-        + ", so these are not checked: heap, connections, clocks, slow or hung disks, log files, and the loss of large packets");
+    String where =
+        pods.size() == context.kafkaPods().size() ? "" : " in " + NameLists.joinNames(pods);
+    return Optional.of(
+        "  agent: off" + where
+            + ", so these are not checked: heap, connections, clocks, slow or hung disks, log files, and the loss of large packets");
   }
 
   /** Returns the last line for a cluster without problems. */

@@ -22,8 +22,8 @@ public record FullDisks(StatusContext context) {
 
   /** Returns whether a guarded disk is almost full, but no broker's space guard has reported. */
   public boolean mayRejectWrites() {
-    List<PodState> guarded = context.kafkaPods(pod -> pod.isServing()
-        && context.runs(pod, AgentPart.SPACE_GUARD));
+    List<PodState> guarded =
+        context.kafkaPods(pod -> pod.isServing() && context.runs(pod, AgentPart.SPACE_GUARD));
     return guarded.stream().noneMatch(pod -> spaceOf(pod).isGuarded())
         && guarded.stream()
             .flatMap(pod -> context.usage(pod.name()).disk().stream())

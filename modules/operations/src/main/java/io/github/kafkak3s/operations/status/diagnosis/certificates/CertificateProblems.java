@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports certificates that Kafka rejects, or that are in use and about to expire. Pods
- * without {@code node.jar} keep using the certificate that they started with.
+ * Reports certificates that Kafka rejects, or that are in use and about to expire. Pods without
+ * {@code node.jar} keep using the certificate that they started with.
  */
 public record CertificateProblems(StatusContext context) {
   static final String EXPIRY_RULE = "KK5020";
@@ -159,12 +159,17 @@ public record CertificateProblems(StatusContext context) {
    * CA, or a listener's certificate.
    */
   private Optional<Problem> diagnoseChangedSecret() {
-    List<PodState> pods = context.details().certificateFiles().lastWrite()
+    List<PodState> pods = context
+        .details()
+        .certificateFiles()
+        .lastWrite()
         .map(this::podsWithFilesOlderThan)
         .orElse(List.of());
     // The time is from the longest-running broker. If that broker is newer, nothing has changed.
-    boolean hasChanged = pods.stream().anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
-    boolean awaitsUpdate = pods.stream().allMatch(pod -> context.workloadOf(pod).filter(pod::hasOldRevision).isPresent());
+    boolean hasChanged = pods.stream()
+        .anyMatch(pod -> pod.isServing() && context.committed().isBrokerPod(pod.name()));
+    boolean awaitsUpdate = pods.stream()
+        .allMatch(pod -> context.workloadOf(pod).filter(pod::hasOldRevision).isPresent());
     if (!context.committed().isGenerated() || !hasChanged || awaitsUpdate) {
       return Optional.empty();
     }
@@ -172,7 +177,8 @@ public record CertificateProblems(StatusContext context) {
   }
 
   private List<PodState> podsWithFilesOlderThan(Instant time) {
-    return context.kafkaPods(pod -> !pod.reloadsCertificates() && pod.runningSince().filter(time::isAfter).isPresent());
+    return context.kafkaPods(pod ->
+        !pod.reloadsCertificates() && pod.runningSince().filter(time::isAfter).isPresent());
   }
 
   private Optional<Problem> diagnoseMissedRenewal(K8sObject certificate, Validity validity) {
@@ -199,7 +205,8 @@ public record CertificateProblems(StatusContext context) {
   private Optional<Problem> diagnoseOutdatedPods(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
     List<PodState> pods = podsWithFilesOlderThan(validity.start()).stream()
-        .filter(pod -> pod.requiredObjects("Secret").contains(secret)).toList();
+        .filter(pod -> pod.requiredObjects("Secret").contains(secret))
+        .toList();
     String together = new PodDeletion(context).simultaneousRestartAdvice(pods);
     return pods.stream()
         .map(pod -> validity.estimateExpiryIfLoadedAt(pod.runningSince().orElseThrow()))

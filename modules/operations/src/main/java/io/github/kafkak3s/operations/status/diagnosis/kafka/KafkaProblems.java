@@ -107,7 +107,8 @@ public record KafkaProblems(
     boolean isOpen = context.committed().controllers().stream()
         .anyMatch(node -> node.formatCommand().guard() == FormatCommand.EmptyDiskGuard.OPEN_POLICY);
     // A controller that has never started still has to format its disk.
-    boolean hasFormed = kafka.leader().isPresent() && context.podNames(PodState::isReady).containsAll(controllers.all());
+    boolean hasFormed = kafka.leader().isPresent()
+        && context.podNames(PodState::isReady).containsAll(controllers.all());
     return isOpen && hasFormed && context.committed().nodes().size() > 1
         ? Optional.of(KafkaMessages.stillBootstrapping(context))
         : Optional.empty();

@@ -45,9 +45,12 @@ final class OfflineMessages {
         .withHelp(
             absent.isEmpty()
                 ? "wait two minutes, because Kafka elects the last leader once it has registered"
-                : Help.sentences(startAgain(absent), "without the agent, Kafka waits for the last leader or an in-sync replica"),
+                : Help.sentences(
+                    startAgain(absent),
+                    "without the agent, Kafka waits for the last leader or an in-sync replica"),
             "the last resort is an unclean election. It takes the first running replica of every offline partition, however short its log is",
-            "to discard all records that this replica lacks for good, including acknowledged records, run " + electCommand);
+            "to discard all records that this replica lacks for good, including acknowledged records, run "
+                + electCommand);
   }
 
   static String ignoresHeldLogs(String pods) {

@@ -20,8 +20,8 @@ import java.util.Optional;
 
 /**
  * Explains how replicated partitions without a leader come back. The agent elects a leader by
- * itself if that loses nothing, so the advice here is for the cases in which a person must
- * decide. It is ordered by cost: start the absent brokers, request an election, override a hold.
+ * itself if that loses nothing, so the advice here is for the cases in which a person must decide.
+ * It is ordered by cost: start the absent brokers, request an election, override a hold.
  */
 final class OfflinePartitions {
   private final StatusContext context;
@@ -67,7 +67,11 @@ final class OfflinePartitions {
 
   private Optional<Problem> advise() {
     if (!running.isEmpty()) {
-      return Optional.of(running.stream().filter(this::canElect).findFirst().map(this::adviseElection).orElseGet(this::adviseUncleanElection));
+      return Optional.of(running.stream()
+          .filter(this::canElect)
+          .findFirst()
+          .map(this::adviseElection)
+          .orElseGet(this::adviseUncleanElection));
     }
     String restore = new BackupAdvice(context).forLostRecords().orElse("");
     Optional<Problem> shortLogs = overrideCommand(Reason.SHORT_LOG)
@@ -86,8 +90,10 @@ final class OfflinePartitions {
   }
 
   private Problem adviseUncleanElection() {
-    String elect = commands.tool("kafka-leader-election", "", "--election-type unclean --all-topic-partitions");
-    return OfflineMessages.awaitsUncleanElection(partitions, absent, elect).withMoreHelp(overridesAfterElection());
+    String elect = commands.tool(
+        "kafka-leader-election", "", "--election-type unclean --all-topic-partitions");
+    return OfflineMessages.awaitsUncleanElection(partitions, absent, elect)
+        .withMoreHelp(overridesAfterElection());
   }
 
   private Problem adviseElection(PodState elector) {

@@ -73,9 +73,10 @@ public final class ProcessMessages {
   }
 
   static Problem killedByProbe(StatusContext context, String container, String probe) {
-    String stalledStart = probe.equals("liveness") && context.committed().isGenerated() && !context.isAgentOff()
-        ? "from defaults version 14, this probe also ends a start that has made no progress for 15 minutes"
-        : "";
+    String stalledStart =
+        probe.equals("liveness") && context.committed().isGenerated() && !context.isAgentOff()
+            ? "from defaults version 14, this probe also ends a start that has made no progress for 15 minutes"
+            : "";
     return Problem.error("The kubelet kills container \"" + container + "\", because its " + probe
             + " probe fails")
         .withHelp(
