@@ -62,7 +62,7 @@ record AgentChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkAutomaticRestore(Backup backup) {
-    if (backup.restoresAutomatically() && needsAgentToStayBootstrapping(cluster)) {
+    if (backup.restoresAutomatically() && cluster.needsAgentToStayBootstrapping()) {
       findings.add(
           NEEDS_AGENT,
           backup.spec().get(BackupSpec.WHEN_LOST).location(),
@@ -72,13 +72,7 @@ record AgentChecks(Cluster cluster, Findings findings) {
     }
   }
 
-  /**
-   * Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent.
-   */
-  static boolean needsAgentToStayBootstrapping(Cluster cluster) {
-    return !cluster.versions().allows(Feature.FORMAT_GUARD)
-        && cluster.controllers().size() > 1;
-  }
+  
 
   private void checkProbeMemory(Pool pool) {
     long available = pool.resources().nonHeapMebibytes();

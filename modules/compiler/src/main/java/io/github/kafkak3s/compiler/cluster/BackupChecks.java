@@ -63,7 +63,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
   private void checkRestoreIsPossible(Backup backup) {
     if (backup.restoresAutomatically()
         && !cluster.spec().value(KafkaSpec.BOOTSTRAP)
-        && !AgentChecks.needsAgentToStayBootstrapping(cluster)) {
+        && !cluster.needsAgentToStayBootstrapping()) {
       findings.add(
           WRONG_TYPE,
           backup.spec().get(BackupSpec.WHEN_LOST).location(),

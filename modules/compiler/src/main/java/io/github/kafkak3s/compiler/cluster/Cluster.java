@@ -327,4 +327,9 @@ public record Cluster(
     String host = nodes().get(0).host();
     return host.substring(host.indexOf('.') + 1 + name().length());
   }
+
+/** Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent. */
+  public boolean needsAgentToStayBootstrapping() {
+    return !versions.allows(Feature.FORMAT_GUARD) && controllers().size() > 1;
+  }
 }
