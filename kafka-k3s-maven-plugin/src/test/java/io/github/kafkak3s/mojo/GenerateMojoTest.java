@@ -95,6 +95,21 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
+  void advisesDisablingBootstrapWithoutTheAgent(GenerateMojo generate) throws Exception {
+    generate(generate, "a", "10Gi}}\n  agent: false\n#");
+    generate(generate, "a", "10Gi");
+    verify(log).info(contains("once the cluster is running, set bootstrap: false"));
+    verify(log, never()).warn(contains("set bootstrap: false"));
+
+    generate(generate, "a", "10Gi}}\n  agent: false\n#");
+    generate(generate, "a", "10Gi}}\n  agent: false\n  bootstrap: false\n#");
+
+    verify(log).warn(contains("set bootstrap: false in this commit"));
+  }
+
+  @Test
+  @InjectMojo(goal = "generate", pom = "pom.xml")
+  @MojoParameter(name = "skipLint", value = "true")
   void logsMissingAdmissionPolicyOnlyOnce(GenerateMojo generate) throws Exception {
     generate(generate, "a", "10Gi");
     generate(generate, "a", "10Gi");

@@ -35,6 +35,7 @@ public final class LoopbackKubectl {
       Map.entry("kafka-metadata-quorum", "org.apache.kafka.tools.MetadataQuorumCommand"),
       Map.entry(
           "kafka-reassign-partitions", "org.apache.kafka.tools.reassign.ReassignPartitionsCommand"),
+      Map.entry("kafka-leader-election", "org.apache.kafka.tools.LeaderElectionCommand"),
       Map.entry("kafka-topics", "org.apache.kafka.tools.TopicCommand"),
       Map.entry("kafka-transactions", "org.apache.kafka.tools.TransactionsCommand"));
 

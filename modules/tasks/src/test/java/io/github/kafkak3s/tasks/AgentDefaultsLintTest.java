@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.TokenValidation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that lint understands the space guard and the generated startup probe. */
 class AgentDefaultsLintTest {
@@ -53,6 +56,65 @@ class AgentDefaultsLintTest {
   void guardChangesNoFinding(String field) throws IOException {
     assertEquals(lint(field + "\n  rejectWritesOnFullDisks: false", ".*"), lint(field, ".*"));
     assertEquals("", lint(field, "KK7001"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      remove  | command/5 | ''                                  | KK7020 error
+      replace | command/5 | KAFKA_OPTS=-Dkafka-k3s.recovery=true | KK7020 error
+      replace | command/5 | KAFKA_OPTS=-javaagent:/tmp/jmx.jar  | KK7020 error
+      remove  | command/6 | ''                                  | ''
+      """)
+  void reportsProbeThatNeedsAbsentAgent(String op, String path, String value, String expected)
+      throws IOException {
+    assertEquals(expected, lint(patch(operation(op, path, value)), "KK7020"));
+  }
+
+  @Test
+  void acceptsPatchThatAlsoReplacesTheProbe() throws IOException {
+    assertEquals(
+        "",
+        lint(
+            patch(
+                operation("remove", "command/5", ""),
+                operation("replace", "readinessProbe", "{tcpSocket: {port: 9092}}")),
+            "KK7020"));
+  }
+
+  @Test
+  void reportsClassOnlyIfNothingLoadsItsJar() throws IOException {
+    String tls = "tls: {secret: tls}; ";
+    String removal = operation("remove", "command/5", "");
+    String validator = operation(
+        "add",
+        "args/-",
+        "--override=listener.name.client." + TokenValidation.HANDLER_PROPERTY + "="
+            + TokenValidation.HANDLER_CLASS);
+
+    assertEquals("", lint(tls + patch(removal), "KK3009"));
+    assertEquals("KK3009 error", lint(tls + patch(removal, removal), "KK3009"));
+    assertEquals("KK3009 error", lint("agent: false; " + patch(validator), "KK3009"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "tls: {secret: tls}",
+        "version: 3.9.1",
+        "nodePools: {bus: {replicas: 1, storage: {size: 9Gi}}}",
+        "guarantees: {durability: {nodeFailures: 1, powerCut: true}}"
+      })
+  void decliningTheAgentIsNoFinding(String field) throws IOException {
+    assertEquals(lint(field, ".*"), lint("agent: false; " + field, ".*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"agent: true, ''", "agent: false; bootstrap: false, ''", "agent: false, KK3508 error"
+  })
+  void reportsGuaranteeThatNeedsTheAgent(String fields, String expected) throws IOException {
+    assertEquals(
+        expected, lint(fields + "; guarantees: {durability: {nodeFailures: 2}}", "KK3508"));
   }
 
   private String lint(String field, String rules) throws IOException {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that {@code generate} accepts every full or partial kafka.yaml example in the docs. */
 class DocsExamplesTest {
@@ -138,10 +139,20 @@ class DocsExamplesTest {
     assertNoWarningsOrErrors(files);
   }
 
-  @Test
-  void productionExampleHasNoWarningsOrErrors() throws IOException {
-    assertNoWarningsOrErrors(
-        DocumentationExamples.readExampleFiles(ROOT.resolve("docs/production.md")));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void productionExampleHasNoWarningsOrErrors(boolean hasAgent) throws IOException {
+    Map<String, String> files =
+        DocumentationExamples.readExampleFiles(ROOT.resolve("docs/production.md"));
+    if (!hasAgent) {
+      files.put(
+          "kafka.yaml",
+          files
+              .get("kafka.yaml")
+              .replaceAll("(?m)^ +(agent|whenLost): .*\n", "")
+              .replace("\nspec:\n", "\nspec:\n  agent: false\n"));
+    }
+    assertNoWarningsOrErrors(files);
   }
 
   @Test

@@ -85,6 +85,26 @@ class PowerCutProofTest {
     assertTrue(cut.emptyDiskErasesReplicas());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "agent: true, false, false",
+    "agent: false, true, true",
+    "agent: false; version: 4.1.1, true, false",
+    "'agent: false; nodePools: {bus: {replicas: 1, storage: {size: 9Gi}}}', false, false"
+  })
+  void statesRisksWithoutTheAgent(String fields, boolean ofDisks, boolean ofTransactions)
+      throws IOException {
+    String text = Proof.of(AgentBundles.modelOf(directory, fields))
+        .get(0)
+        .describeFailures()
+        .toString();
+
+    assertEquals(ofDisks, text.contains("if all disks return intact"), text);
+    assertEquals(ofDisks, text.contains("empty or damaged disk"), text);
+    assertEquals(ofTransactions, text.contains("KAFKA-20734"), text);
+    assertEquals(fields.contains("agent: false"), text.contains("automatic recovery is off"), text);
+  }
+
   private static Proof proofOf(Bundle bundle) {
     ManifestSet set = ManifestSet.of(bundle, "deploy/kafka", new Findings());
     return Proof.of(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()))

@@ -72,8 +72,6 @@ record AgentChecks(Cluster cluster, Findings findings) {
     }
   }
 
-  
-
   private void checkProbeMemory(Pool pool) {
     long available = pool.resources().nonHeapMebibytes();
     int needed = InSyncScript.MIN_NON_HEAP_MEBIBYTES;

@@ -328,7 +328,9 @@ public record Cluster(
     return host.substring(host.indexOf('.') + 1 + name().length());
   }
 
-/** Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent. */
+  /**
+   * Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent.
+   */
   public boolean needsAgentToStayBootstrapping() {
     return !versions.allows(Feature.FORMAT_GUARD) && controllers().size() > 1;
   }

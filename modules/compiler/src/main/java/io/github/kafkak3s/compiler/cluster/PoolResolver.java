@@ -17,10 +17,8 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
-import io.github.kafkak3s.manifests.nodes.AutomaticRecovery;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
-import io.github.kafkak3s.manifests.nodes.SpaceGuard;
-import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -307,30 +305,31 @@ record PoolResolver(
       options.add("-XX:+ExitOnOutOfMemoryError");
     }
     if (versions.has(Feature.JVM_RECOVERY)) {
-      options.add("-Dkafka-k3s.recovery=true");
+      options.add(AgentPart.JVM_RECOVERY.enablingOption());
     }
     if (versions.has(Feature.DISK_WATCHDOG)) {
-      options.add("-Dkafka-k3s.diskWatchdog=true");
+      options.add(AgentPart.DISK_WATCHDOG.enablingOption());
     }
     if (versions.has(Feature.PRODUCER_ID_LIMIT) && pool.roles().contains(Role.BROKER)) {
-      options.add("-Dkafka-k3s.producerIdLimit=true");
+      options.add(AgentPart.PRODUCER_ID_LIMIT.enablingOption());
     }
     if (versions.has(Feature.PEER_ADDRESSES)) {
-      options.addAll(PeerHostsFile.JVM_OPTIONS);
+      options.add(AgentPart.PEER_ADDRESSES.enablingOption());
+      options.add(PeerHostsFile.SHORT_CACHE_OPTION);
     }
     if (versions.has(Feature.PEER_CHECKS)) {
-      options.add("-Dkafka-k3s.peerChecks=true");
+      options.add(AgentPart.PEER_CHECKS.enablingOption());
     }
     if (versions.has(Feature.START_PROGRESS)) {
-      options.add(ProgressProbe.JVM_OPTION);
+      options.add(AgentPart.START_PROGRESS.enablingOption());
     }
     if (pool.roles().contains(Role.BROKER) && Cluster.hasSpaceGuard(file.spec(), versions)) {
-      options.add(SpaceGuard.JVM_OPTION);
+      options.add(AgentPart.SPACE_GUARD.enablingOption());
     }
     // With older defaults, the option restarts every pod, which brings the defaults that read it.
     if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)
         && versions.allows(Feature.OPTIONAL_RECOVERY)) {
-      options.add(AutomaticRecovery.DISABLING_OPTION);
+      options.add(AgentPart.AUTOMATIC_RECOVERY.disablingOption());
     }
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());

@@ -8,6 +8,7 @@ import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.transition.Transitions;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -147,7 +148,10 @@ record NodeChanges(IndexedBundle before, IndexedBundle after) {
 
   private static Optional<Detail> compareSpaceGuard(KafkaNode was, KafkaNode now) {
     boolean rejects = now.agent().runs(AgentPart.SPACE_GUARD);
-    if (was.agent().runs(AgentPart.SPACE_GUARD) == rejects || !was.isBroker() || !now.isBroker()) {
+    if (was.agent().runs(AgentPart.SPACE_GUARD) == rejects
+        || now.agent().stateOf(AgentPart.SPACE_GUARD) == Agent.State.UNKNOWN
+        || !was.isBroker()
+        || !now.isBroker()) {
       return Optional.empty();
     }
     return Optional.of(

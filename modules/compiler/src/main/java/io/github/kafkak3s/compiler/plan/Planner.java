@@ -81,6 +81,7 @@ public final class Planner implements ComparisonListener {
     changes.addAll(new ClusterChanges(before, after, acceptedRuleIds).list());
     changes.addAll(new NodeChanges(before, after).list());
     compareGuarantees(before, after).ifPresent(changes::add);
+    changes.addAll(new AgentChanges(before, after).list());
     new ObjectChanges(before, after, patchedNames.getOrDefault(directory, Set.of()))
         .list().stream().map(new RemovedVolumes(before)::classify).forEach(changes::add);
     add(directory, changes);

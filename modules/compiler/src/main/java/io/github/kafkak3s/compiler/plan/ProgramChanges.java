@@ -68,11 +68,13 @@ public final class ProgramChanges {
     return changes;
   }
 
-  private static Change install(BundledProgram program, String base64) {
+  private Change install(BundledProgram program, String base64) {
     List<Detail> details = new ArrayList<>(List.of(Detail.of("access", program.access())));
     // An older or patched jar has other abilities.
     if (program.jar().base64().equals(base64)) {
-      program.abilities().forEach(ability -> details.add(Detail.of("ability", "can " + ability)));
+      program
+          .abilitiesOn(after.nodes().values())
+          .forEach(ability -> details.add(Detail.of("ability", "can " + ability)));
     }
     return Change.named(Section.CLUSTER, Action.ADD, Subject.PROGRAM, program.fileName(), details);
   }

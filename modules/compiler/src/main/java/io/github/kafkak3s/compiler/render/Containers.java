@@ -16,6 +16,7 @@ import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,7 +109,7 @@ public final class Containers {
     if (cluster.reloadsCertificates()) {
       command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
     }
-    UsagePort.of(cluster).ifPresent(port -> command.add("USAGE_PORT=" + port));
+    UsagePort.of(cluster).ifPresent(port -> command.add(Agent.PORT_VARIABLE + "=" + port));
     command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
   }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.objects.ProgressProbe;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ record PatchedKafkaContainer(Map<?, ?> container) {
    */
   boolean supportsProgressProbe() {
     return commandContains("-javaagent:" + NODE_JAR)
-        && commandContains(ProgressProbe.JVM_OPTION)
+        && commandContains(AgentPart.START_PROGRESS.enablingOption())
         && container.containsKey("livenessProbe")
         && Stream.of("tcpSocket", "httpGet", "grpc")
             .allMatch(handler -> YamlTrees.valueAt(container, "startupProbe", handler) == null);

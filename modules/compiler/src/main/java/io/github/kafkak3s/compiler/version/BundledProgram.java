@@ -2,16 +2,19 @@ package io.github.kafkak3s.compiler.version;
 
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Resources;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.jar.JarInputStream;
 import java.util.stream.Stream;
 
@@ -20,18 +23,7 @@ import java.util.stream.Stream;
  * the module {@code runtime}.
  */
 public enum BundledProgram {
-  NODE(
-      "node",
-      Part.NODE_JAR,
-      "runs in Kafka's pods, with access to their disks",
-      "decide whether a controller may format an empty disk, and repair its quorum state",
-      "hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions",
-      "verify the log files, rebuild a zeroed time index, and copy a damaged replica again on request",
-      "probe the other Kafka nodes, and stop or restart Kafka if its clock is wrong",
-      "shut down a broker whose disk hangs, and halt a JVM that is out of heap",
-      "expire producer ids that threaten the heap, and keep the transaction markers of offline partitions",
-      "write the addresses of the other Kafka nodes to the container's /etc/hosts",
-      "report readiness and usage, reload certificates, and delete a killed backup's hard links"),
+  NODE("node", Part.NODE_JAR, "runs in Kafka's pods, with access to their disks"),
 
   PROVISION(
       "provision",
@@ -131,18 +123,24 @@ public enum BundledProgram {
     return access;
   }
 
-  /** Returns the actions of the plugin's own version of the program, each to follow "can". */
-  public List<String> abilities() {
-    return abilitiesIn(Upgrades.NEWEST);
+  /**
+   * Returns the actions of the current program with the given Kafka nodes, each to follow "can".
+   */
+  public List<String> abilitiesOn(Collection<KafkaNode> nodes) {
+    return abilities(
+        ability -> nodes.stream().map(KafkaNode::agent).anyMatch(ability::isPossibleFor));
   }
 
   /** Returns the actions of the program in a bundle with the given versions. */
   public List<String> abilitiesIn(OutputVersions versions) {
-    List<String> actions = new ArrayList<>(abilities.lines().toList());
-    if (this == NODE && versions.has(Feature.SPACE_GUARD)) {
-      actions.add("reject produce requests while disks are almost full, as Kafka's authorizer");
-    }
-    return List.copyOf(actions);
+    return abilities(
+        ability -> ability != NodeAbility.REJECT_WRITES || versions.has(Feature.SPACE_GUARD));
+  }
+
+  private List<String> abilities(Predicate<NodeAbility> filter) {
+    return this == NODE
+        ? Stream.of(NodeAbility.values()).filter(filter).map(NodeAbility::text).toList()
+        : abilities.lines().toList();
   }
 
   /** Returns the first of the {@link #jars}. Its digest identifies the whole program. */

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.compiler.version;
 
+import io.github.kafkak3s.compiler.version.Protection.Scope;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,19 +33,30 @@ public enum Feature {
           "Rolling updates and kubectl drain wait until the replicas of a restarted broker are in sync.")
       .fixes(
           "Readiness checks only the port, so rolling updates do not wait for in-sync replicas.")),
-  READINESS_AGENT(
-      agent(Level.READINESS_AGENT)
-          .effect(
-              "The readiness probe no longer starts a JVM, and works with any number of topics.")
-          .fixes(
-              "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.")),
-  FORMAT_GUARD(agent(Level.READINESS_AGENT)),
+  READINESS_AGENT(agent(Level.READINESS_AGENT)
+      .effect("The readiness probe no longer starts a JVM, and works with any number of topics.")
+      .fixes(
+          "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.")
+      .providedBy(
+          Scope.SEVERAL_BROKERS,
+          "Only a probe that starts a JVM can wait for in-sync replicas, and it fails above about 6,000 topics.",
+          AgentPart.READINESS)),
+  FORMAT_GUARD(agent(Level.READINESS_AGENT)
+      .effect(
+          "From Kafka 4.1, a controller formats an empty disk by itself as soon as that is safe.")
+      .providedBy(
+          Scope.SEVERAL_NODES,
+          "Controllers with empty disks can erase the metadata, unless bootstrap is false. A replaced disk then needs reformat.",
+          AgentPart.FORMAT_GUARD)),
   NO_READINESS_SCRIPT(newClusters(Level.READINESS_AGENT)),
-  CERTIFICATE_RELOAD(
-      agent(Level.CERTIFICATE_RELOAD)
-          .effect("Kafka loads a renewed certificate without a restart.")
-          .fixes(
-              "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.")),
+  CERTIFICATE_RELOAD(agent(Level.CERTIFICATE_RELOAD)
+      .effect("Kafka loads a renewed certificate without a restart.")
+      .fixes(
+          "A renewed certificate needs a new restart value before the old certificate expires, and the CA cannot be rotated.")
+      .providedBy(
+          Scope.TLS,
+          "A renewed certificate needs a new restart value before the old certificate expires.",
+          AgentPart.CERTIFICATE_RELOAD)),
   CONFIG_COPY(pods(Level.CERTIFICATE_RELOAD)
       .effect(
           "A container that restarts during a rolling update keeps the configuration that its pod started with.")
@@ -63,7 +76,11 @@ public enum Feature {
       .fixes("The certificate alert resets when the exporter pod is replaced.")),
   LIVE_READINESS(agent(Level.LIVE_READINESS)
       .effect("A broker or controller that falls behind becomes unready.")
-      .fixes("A broker that falls behind stays ready.")),
+      .fixes("A broker that falls behind stays ready.")
+      .providedBy(
+          Scope.SEVERAL_NODES,
+          "A broker or controller that falls behind stays ready, so an update or a drain can stop a second pod.",
+          AgentPart.READINESS)),
   READINESS_AGENT_IN_EVERY_POD(agent(Level.LIVE_READINESS)
       .fixes("A dedicated controller is ready as soon as its port is open.")),
   PAUSE_BETWEEN_RESTARTS(pods(Level.LIVE_READINESS)
@@ -81,17 +98,31 @@ public enum Feature {
               "One application that leaks connections or producers can fill the heaps of all brokers.")),
   RESERVED_TOKEN_NAMES(agent(Level.OVERLOAD_PROTECTION)
       .effect("Brokers reject OAuth tokens that have their own name.")
-      .fixes("With OAuth, a token for the user CN=<cluster> has full access.")),
+      .fixes("With OAuth, a token for the user CN=<cluster> has full access.")
+      .providedBy(
+          Scope.OAUTH,
+          "A token for the user CN=<cluster> has full access, unless your own validator rejects it.",
+          AgentPart.TOKEN_VALIDATOR)),
   EXIT_ON_OUT_OF_MEMORY(pods(Level.OVERLOAD_PROTECTION)),
   JVM_RECOVERY(agent(Level.OVERLOAD_PROTECTION)
       .effect("Kafka restarts if its JVM is out of memory or frozen.")
-      .fixes("A broker that is out of memory or frozen is not restarted.")),
+      .fixes("A broker that is out of memory or frozen is not restarted.")
+      .providedBy(
+          Scope.ALL,
+          "A JVM that only collects garbage is not restarted.",
+          AgentPart.JVM_RECOVERY,
+          AgentPart.AUTOMATIC_RECOVERY)),
   USAGE_METRICS(agent(Level.OVERLOAD_PROTECTION)
-      .effect("Kafka pods report their heap and disk usage to the status goal and to Prometheus.")),
+      .effect("Kafka pods report their heap and disk usage to the status goal and to Prometheus.")
+      .providedBy(
+          Scope.ALL,
+          "Kafka pods report no heap, disk or traffic metrics, so their alerts cannot fire.",
+          AgentPart.PORT)),
   NEW_DISK_GUARD(agent(Level.DISK_FAILURES)
       .protects(Concern.RECORDS)
       .effect("A broker with an empty disk waits until other brokers lead its partitions.")
-      .fixes("After a power cut, one broker with an empty disk can erase all other replicas.")),
+      .fixes("After a power cut, one broker with an empty disk can erase all other replicas.")
+      .providedBy(Scope.SEVERAL_BROKERS, AgentPart.LOG_GUARD)),
   SYNCED_FORMAT(pods(Level.DISK_FAILURES)
       .effect(
           "A power cut no longer damages the files of a new pod. It loses the last 30 seconds of records unless spec.config has log.flush.interval.messages: 1 (docs/power-cut.md).")
@@ -99,14 +130,22 @@ public enum Feature {
   SYNC_BEFORE_ACKNOWLEDGING(newClusters(Level.DISK_FAILURES)),
   DISK_WATCHDOG(agent(Level.DISK_FAILURES)
       .effect("A broker whose disk hangs gives up its partitions, and restarts.")
-      .fixes("A broker whose disk hangs stays the leader of partitions that accept no writes.")),
-  PRODUCER_ID_LIMIT(
-      agent(Level.DISK_FAILURES)
-          .protects(Concern.RECORDS)
-          .effect(
-              "Idle producers are forgotten early only in a topic whose producer ids threaten the heap. A retry there can then duplicate or lose a record.")
-          .fixes(
-              "The short producer.id.expiration.ms can lose or duplicate a record of an idle or lagging producer.")),
+      .fixes("A broker whose disk hangs stays the leader of partitions that accept no writes.")
+      .providedBy(
+          Scope.SEVERAL_BROKERS,
+          AgentPart.DISK_WATCHDOG,
+          AgentPart.PORT,
+          AgentPart.AUTOMATIC_RECOVERY)),
+  PRODUCER_ID_LIMIT(agent(Level.DISK_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect(
+          "Idle producers are forgotten early only in a topic whose producer ids threaten the heap. A retry there can then duplicate or lose a record.")
+      .fixes(
+          "The short producer.id.expiration.ms can lose or duplicate a record of an idle or lagging producer.")
+      .providedBy(
+          Scope.BROKERS,
+          "One application that leaks producers can fill the heaps of all brokers.",
+          AgentPart.PRODUCER_ID_LIMIT)),
   LISTENER_LIMITS(
       pods(Level.DISK_FAILURES)
           .effect("A full listener or a stalled upload does not affect the other listeners.")
@@ -115,7 +154,8 @@ public enum Feature {
   PEER_ADDRESSES(agent(Level.DNS_OUTAGES)
       .protects(Concern.AVAILABILITY)
       .effect("Running Kafka nodes reach each other while DNS is down.")
-      .fixes("Losing the Kubernetes node that runs CoreDNS can stop all writes.")),
+      .fixes("Losing the Kubernetes node that runs CoreDNS can stop all writes.")
+      .providedBy(Scope.SEVERAL_NODES, AgentPart.PEER_ADDRESSES)),
   ELECTION_EVIDENCE(
       agent(Level.DNS_OUTAGES)
           .protects(Concern.RECORDS)
@@ -139,39 +179,42 @@ public enum Feature {
   LOG_COMPARISON(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.RECORDS)
       .effect("After an outage, a replica does not lead if another replica has more records.")
-      .fixes("After a power cut, one damaged or old disk can erase records on all replicas.")),
+      .fixes("After a power cut, one damaged or old disk can erase records on all replicas.")
+      .providedBy(Scope.SEVERAL_BROKERS, AgentPart.LOG_GUARD, AgentPart.PORT)),
   TIME_INDEX_CHECK(pods(Level.PARTIAL_FAILURES)
       .protects(Concern.RECORDS)
       .effect("A starting broker rebuilds a zeroed time index.")
+      .fixes("A power cut can zero a time index, after which retention deletes its segment early.")
+      .providedBy(Scope.BROKERS, AgentPart.PEER_CHECKS)),
+  TRANSACTION_MARKERS(agent(Level.PARTIAL_FAILURES)
+      .protects(Concern.RECORDS)
+      .effect("A transaction that ends while a partition is offline also ends in that partition.")
       .fixes(
-          "A power cut can zero a time index, after which retention deletes its segment early.")),
-  TRANSACTION_MARKERS(
-      agent(Level.PARTIAL_FAILURES)
-          .protects(Concern.RECORDS)
-          .effect(
-              "A transaction that ends while a partition is offline also ends in that partition.")
-          .fixes(
-              "If a transaction ends while a partition is offline, Kafka can commit or abort only part of it.")),
-  DISK_LINEAGE(
-      agent(Level.PARTIAL_FAILURES)
-          .effect("A disk from another installation of the cluster does not join.")
-          .fixes(
-              "Disks from two installations of the cluster can join, and overwrite each other's metadata.")),
+          "If a transaction ends while a partition is offline, Kafka can commit or abort only part of it.")
+      .providedBy(Scope.SKIPPED_MARKERS, AgentPart.LOG_GUARD)),
+  DISK_LINEAGE(agent(Level.PARTIAL_FAILURES)
+      .effect("A disk from another installation of the cluster does not join.")
+      .fixes(
+          "Disks from two installations of the cluster can join, and overwrite each other's metadata.")
+      .providedBy(Scope.SEVERAL_NODES, AgentPart.PEER_CHECKS, AgentPart.PORT)),
   SCRUBBING(agent(Level.PARTIAL_FAILURES)
       .effect("Kafka nodes verify their log files every week (docs/damaged-disks.md).")
-      .fixes("A damaged segment goes unnoticed, and can spread to new replicas.")),
+      .fixes("A damaged segment goes unnoticed, and can spread to new replicas.")
+      .providedBy(Scope.ALL, AgentPart.PEER_CHECKS)),
   PEER_CHECKS(agent(Level.PARTIAL_FAILURES)
       .effect("Kafka nodes measure the pod network and each other's clocks.")),
   CLOCK_AHEAD_GUARD(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.RECORDS)
       .effect(
           "A broker whose clock is far ahead of the other Kafka nodes does not run (docs/clocks.md).")
-      .fixes("One broker whose clock is far ahead can delete records on all replicas.")),
+      .fixes("One broker whose clock is far ahead can delete records on all replicas.")
+      .providedBy(Scope.SEVERAL_NODES, AgentPart.PEER_CHECKS, AgentPart.PORT)),
   CLOCK_STEP_RESTART(agent(Level.PARTIAL_FAILURES)
       .protects(Concern.AVAILABILITY)
       .effect(
           "Kafka restarts after its clock has stepped back, unless spec.automaticRecovery is false.")
-      .fixes("After a controller's clock steps back, the quorum may not fail over.")),
+      .fixes("After a controller's clock steps back, the quorum may not fail over.")
+      .providedBy(Scope.SEVERAL_NODES, AgentPart.PEER_CHECKS, AgentPart.AUTOMATIC_RECOVERY)),
   OPTIONAL_RECOVERY(agent(Level.PARTIAL_FAILURES)),
   AGENT_HEALTH(agent(Level.AGENT_HEALTH)
       .effect("The agent in the Kafka pods reports its own failures.")
@@ -190,11 +233,13 @@ public enum Feature {
       .protects(Concern.AVAILABILITY)
       .effect(
           "Brokers reject writes before their disks are full, unless spec.rejectWritesOnFullDisks is false.")
-      .fixes("One application that writes too much can fill the disks and stop all brokers.")),
+      .fixes("One application that writes too much can fill the disks and stop all brokers.")
+      .providedBy(Scope.BROKERS, AgentPart.SPACE_GUARD)),
   START_PROGRESS(agent(Level.AGENT_HEALTH)
       .effect(
           "The startup probe waits for as long as log recovery makes progress. A start without progress is restarted after 15 minutes.")
-      .fixes("On a slow disk, the startup probe can kill log recovery again and again.")),
+      .fixes("On a slow disk, the startup probe can kill log recovery again and again.")
+      .providedBy(Scope.ALL, AgentPart.START_PROGRESS)),
   TRAFFIC_METRICS(agent(Level.AGENT_HEALTH)
       .effect("Brokers report their throughput and latency to the status goal and to Prometheus.")),
   SMALL_SEGMENTS(newClusters(Level.AGENT_HEALTH)),
@@ -299,21 +344,38 @@ public enum Feature {
       boolean needsAgent,
       Concern concern,
       Optional<String> effect,
-      Optional<String> bug) {
+      Optional<String> bug,
+      Optional<Protection> protection) {
     Row(Part part, Version since) {
-      this(part, since, false, Concern.OTHER, Optional.empty(), Optional.empty());
+      this(part, since, false, Concern.OTHER, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     Row protects(Concern subject) {
-      return new Row(part, since, needsAgent, subject, effect, bug);
+      return new Row(part, since, needsAgent, subject, effect, bug, protection);
     }
 
     Row effect(String text) {
-      return new Row(part, since, needsAgent, concern, Optional.of(text), bug);
+      return new Row(part, since, needsAgent, concern, Optional.of(text), bug, protection);
+    }
+
+    /** Declares that the bug of the earlier versions returns if one of the parts is turned off. */
+    Row providedBy(Scope scope, AgentPart... parts) {
+      return providedBy(scope, bug.orElseThrow(), parts);
+    }
+
+    Row providedBy(Scope scope, String loss, AgentPart... parts) {
+      return new Row(
+          part,
+          since,
+          needsAgent,
+          concern,
+          effect,
+          bug,
+          Optional.of(new Protection(scope, loss, List.of(parts))));
     }
 
     Row fixes(String text) {
-      return new Row(part, since, needsAgent, concern, effect, Optional.of(text));
+      return new Row(part, since, needsAgent, concern, effect, Optional.of(text), protection);
     }
   }
 
@@ -329,7 +391,14 @@ public enum Feature {
 
   /** Starts the row of a feature of the Kafka pods that needs {@code node.jar}. */
   private static Row agent(Level since) {
-    return new Row(Part.PODS, since, true, Concern.OTHER, Optional.empty(), Optional.empty());
+    return new Row(
+        Part.PODS,
+        since,
+        true,
+        Concern.OTHER,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Starts the row of a default that must never reach a running cluster, such as a size limit. */
@@ -390,5 +459,10 @@ public enum Feature {
   /** Returns the known bug or limitation of the versions that lack this feature. */
   public Optional<String> fixedBug() {
     return row.bug();
+  }
+
+  /** Returns empty for a feature that is only configuration, or that refines an earlier feature. */
+  public Optional<Protection> protection() {
+    return row.protection();
   }
 }

@@ -91,9 +91,6 @@ public final class LostGuarantees {
     if (!now.ignoredInterval().equals(was.ignoredInterval())) {
       now.describeIgnoredInterval().ifPresent(sentences::add);
     }
-    if (now.emptyDiskErasesReplicas() && !was.emptyDiskErasesReplicas()) {
-      sentences.add(PowerCut.EMPTY_DISK_SENTENCE);
-    }
   }
 
   private void compareUncleanElections() {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.TemporaryStorage;
 import io.github.kafkak3s.manifests.nodes.Agent;
@@ -21,11 +22,13 @@ import java.util.Optional;
  * @param ignoredInterval the name of a flush interval that is set, but that Kafka never checks
  * @param emptyDiskErasesReplicas whether a broker that returns with an empty disk can become the
  *     leader of partitions that other brokers still have
+ * @param splitsTransactions whether Kafka skips the transaction markers of offline partitions
  */
 public record PowerCut(
-    List<Loss> losses, Optional<String> ignoredInterval, boolean emptyDiskErasesReplicas) {
-  static final String EMPTY_DISK_SENTENCE =
-      "after a power cut, one broker with an empty disk can erase the other replicas";
+    List<Loss> losses,
+    Optional<String> ignoredInterval,
+    boolean emptyDiskErasesReplicas,
+    boolean splitsTransactions) {
 
   private static final String BROKER_MESSAGES = "log.flush.interval.messages";
   private static final String BROKER_INTERVAL = "log.flush.interval.ms";
@@ -102,10 +105,13 @@ public record PowerCut(
         }
       }
     }
+    boolean isUnguarded =
+        cluster.brokers().size() > 1 && !Agent.runsOnAll(cluster.brokers(), AgentPart.LOG_GUARD);
+    boolean skipsMarkers = cluster.brokers().stream()
+        .anyMatch(broker ->
+            broker.isReleaseKnown() && broker.release().isAtLeast(Threshold.SKIPS_OFFLINE_MARKERS));
     return Optional.of(new PowerCut(
-        losses,
-        ignored.stream().findFirst(),
-        cluster.brokers().size() > 1 && !Agent.runsOnAll(cluster.brokers(), AgentPart.LOG_GUARD)));
+        losses, ignored.stream().findFirst(), isUnguarded, isUnguarded && skipsMarkers));
   }
 
   /** A log is synced at the scheduler's first run after its interval has passed. */
@@ -120,11 +126,17 @@ public record PowerCut(
   /** Returns the sentences for the details of a proof. */
   List<String> describe() {
     List<String> sentences = new ArrayList<>();
+    String condition = emptyDiskErasesReplicas ? ", if all disks return intact" : "";
     sentences.add(loss()
         .map(each -> each.describe() + ". To prevent that, set " + each.setting() + " to 1")
-        .orElse("a power cut of all nodes loses no acknowledged record"));
+        .orElse("a power cut of all nodes loses no acknowledged record" + condition));
     if (emptyDiskErasesReplicas) {
-      sentences.add(EMPTY_DISK_SENTENCE);
+      sentences.add(
+          "after a power cut, one broker with an empty or damaged disk can erase the other replicas");
+    }
+    if (splitsTransactions) {
+      sentences.add(
+          "after a power cut, Kafka can commit or abort only part of a transaction (KAFKA-20734)");
     }
     return sentences;
   }

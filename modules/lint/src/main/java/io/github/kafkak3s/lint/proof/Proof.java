@@ -6,7 +6,6 @@ import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
-import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -139,9 +138,11 @@ public record Proof(
   }
 
   static boolean needsManualRecovery(KafkaCluster cluster) {
+    // Third-party manifests never had automatic recovery, so it is not "off" there.
     return cluster.nodes().stream()
-        .map(KafkaNode::agent)
-        .anyMatch(agent -> !agent.isAbsent() && agent.lacks(AgentPart.AUTOMATIC_RECOVERY));
+        .filter(
+            node -> node.workload().object().labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL))
+        .anyMatch(node -> node.agent().lacks(AgentPart.AUTOMATIC_RECOVERY));
   }
 
   private static boolean isInSameDirectory(K8sObject one, K8sObject other) {

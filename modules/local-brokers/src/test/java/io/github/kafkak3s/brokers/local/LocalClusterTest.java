@@ -55,6 +55,17 @@ class LocalClusterTest {
   }
 
   @Test
+  void podsWithoutAgentAreFormattedAndWaitForReplicas() throws Exception {
+    try (LocalCluster cluster = prepare(LocalBundles.loadGolden("without-agent"))) {
+      PodPlan plan = cluster.pods().get(0).plan();
+
+      assertTrue(plan.format().command().contains("--ignore-formatted"));
+      assertTrue(plan.command().contains(plan.directory().resolve("readiness").toString()));
+      assertEquals(9091, plan.probedPort());
+    }
+  }
+
+  @Test
   void reportsLocalChangesAndBootstrapServers() throws Exception {
     try (LocalCluster cluster = prepare(LocalBundles.loadGolden("smallest"))) {
       assertEquals(

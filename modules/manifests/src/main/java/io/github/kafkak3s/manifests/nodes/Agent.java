@@ -158,9 +158,9 @@ public final class Agent {
     return loaded() == State.INACTIVE;
   }
 
-  /** Returns whether Kafka is known to be unable to load any class of {@code node.jar}. */
-  public boolean lacksClasses() {
-    return classes() == State.INACTIVE;
+  /** Returns whether a class is in {@code node.jar}, and that jar is not on Kafka's class path. */
+  public boolean cannotLoad(String className) {
+    return className.strip().startsWith("io.github.kafkak3s.node.") && classes() == State.INACTIVE;
   }
 
   public State stateOf(AgentPart part) {

@@ -44,18 +44,14 @@ public final class InSyncProbe {
 
   /** Returns whether the node's readiness probe is a generated probe that waits for replicas. */
   public static boolean isUsedBy(KafkaNode node) {
-    return readsAgentStatus(node)
+    List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
+    return isAgentCommand(words)
         ? !node.agent().isAbsent()
-        : commandOf(node).stream().anyMatch(word -> isInSyncScript(node, word));
+        : words.stream().anyMatch(word -> isInSyncScript(node, word));
   }
 
-  private static List<String> commandOf(KafkaNode node) {
-    return node.container().node().textsAt("readinessProbe", "exec", "command");
-  }
-
-  /** Returns whether the node's readiness probe reads the file that the agent writes. */
-  public static boolean readsAgentStatus(KafkaNode node) {
-    List<String> words = commandOf(node);
+  /** Returns whether a probe's command reads the file that the agent writes. */
+  public static boolean isAgentCommand(List<String> words) {
     if (words.size() != 3) {
       return false;
     }

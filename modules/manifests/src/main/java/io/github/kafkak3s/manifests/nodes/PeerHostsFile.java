@@ -1,7 +1,5 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import java.util.List;
-
 /**
  * The hosts file in which the agent in {@code node.jar} keeps the addresses of the other Kafka
  * nodes. The init container copies the kubelet's {@code /etc/hosts} to a scratch volume, and the
@@ -18,10 +16,8 @@ public final class PeerHostsFile {
   /** The command of the init container that creates the copy. */
   public static final String COPY_COMMAND = "cp " + MOUNT_PATH + " " + WRITABLE_PATH;
 
-  private static final String AGENT_OPTION = "-Dkafka-k3s.hostsFile=" + WRITABLE_PATH;
-
-  /** Enables the agent's task, and makes the JVM see a new address after 1 s instead of 30 s. */
-  public static final List<String> JVM_OPTIONS = List.of(AGENT_OPTION, "-Dsun.net.inetaddr.ttl=1");
+  /** Makes the JVM see a new address after 1 s instead of 30 s. */
+  public static final String SHORT_CACHE_OPTION = "-Dsun.net.inetaddr.ttl=1";
 
   private PeerHostsFile() {}
 }

@@ -9,8 +9,6 @@ import java.util.stream.Stream;
  * contains the authorizer that the guard replaces.
  */
 public final class SpaceGuard {
-  /** The JVM option without which the guard rejects nothing. */
-  public static final String JVM_OPTION = "-Dkafka-k3s.spaceGuard=true";
 
   /** The classes of the guard, as values of {@code authorizer.class.name}. */
   public enum Authorizer {

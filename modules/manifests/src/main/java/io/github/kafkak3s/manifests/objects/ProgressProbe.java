@@ -13,8 +13,6 @@ import java.util.Optional;
  * @param stallSeconds the time without progress after which the probe gives up
  */
 public record ProgressProbe(int port, int stallSeconds) {
-  /** The JVM option that makes the agent write {@code /tmp/start-progress}. */
-  public static final String JVM_OPTION = "-Dkafka-k3s.startProgress=true";
 
   /**
    * The script, whose arguments are the port and the stall time.

@@ -9,7 +9,9 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,6 +136,15 @@ class RunbookPageTest {
         "kubectl -n orders delete pvc data-orders-0 --wait=false\n",
         "kubectl -n orders exec orders-2 -c format -- touch /var/lib/kafka/data/kraft/may-format\n",
         "reformat: [orders-0]");
+  }
+
+  @Test
+  void passesClientConfigToOlderElectionTool() {
+    ToolCommands older =
+        new ToolCommands("kafka", "kafka-0", KafkaImage.APACHE, "host:9094", true, false);
+
+    assertContainsAll(
+        older.connectionArguments("kafka-leader-election"), "host:9094 --admin.config /");
   }
 
   @Test

@@ -92,6 +92,14 @@ class RehearsalAllReleasesTest {
     }
   }
 
+  @Test
+  void singleBrokerWithoutAgentPasses() throws Exception {
+    ManifestModel bundle = LocalBundles.loadModel(SampleBundles.bundle("one-without-agent"));
+
+    assertRehearsalPasses(
+        rehearse(bundle, SampleBundles.RELEASE, RehearsalSettings.DEFAULT_STEPS));
+  }
+
   private static void assertRehearsalPasses(Rehearsal rehearsal) {
     assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(

@@ -61,6 +61,10 @@ class EverydayTasksTest {
           RECORDS - 5,
           totalLag(kubectl.run(function + reset + groups.findBlock("--to-offset") + describe)));
 
+      // No partition is offline, so this checks only the command's options and credentials.
+      kubectl.run(
+          cluster.runbook("docs/power-cut.md", "bus-0").findBlock("--election-type unclean"));
+
       Runbook emptying = cluster.runbook("docs/empty-a-topic.md", "bus-0");
       String steps = String.join("", emptying.blocks());
       assertEquals(RECORDS, sumOf("low_watermark: (\\d+)", kubectl.run(steps)));

@@ -38,6 +38,9 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
       "once the cluster is running, set bootstrap: false. Otherwise, if all controllers lose their"
           + " disks, they form a new, empty cluster. The surviving brokers then abandon their records"
           + " (docs/running.md#disable-bootstrapping)";
+  private static final String UNGUARDED_BOOTSTRAP =
+      ". Without the agent, controllers that lose their disks could otherwise form a new cluster, which erases all topics";
+
   private static final String RESTORE_NEEDS_BOOTSTRAP =
       ". In exchange, whenLost: restore then waits for a commit that removes bootstrap: false";
 
@@ -92,7 +95,20 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
         && !spec.get(KafkaSpec.ADMISSION_POLICY).isExplicit()) {
       steps.add(new Plan.Step(ADD_ADMISSION_POLICY, Optional.empty(), Severity.INFO));
     }
-    if (spec.value(KafkaSpec.BOOTSTRAP) && hasBrokerOnlyPool(spec)) {
+    if (spec.value(KafkaSpec.BOOTSTRAP)
+        && compilation.clusters().get(directory).needsAgentToStayBootstrapping()) {
+      steps.add(
+          changes.newClusterDirectories().contains(directory)
+              ? new Plan.Step(
+                  "once the cluster is running, set bootstrap: false" + UNGUARDED_BOOTSTRAP,
+                  Optional.empty(),
+                  Severity.INFO)
+              : new Plan.Step(
+                  "set bootstrap: false in this commit, unless the cluster has yet to form"
+                      + UNGUARDED_BOOTSTRAP,
+                  Optional.empty(),
+                  Severity.WARNING));
+    } else if (spec.value(KafkaSpec.BOOTSTRAP) && hasBrokerOnlyPool(spec)) {
       String caveat = restoresAutomatically(spec) ? RESTORE_NEEDS_BOOTSTRAP : "";
       steps.add(new Plan.Step(DISABLE_BOOTSTRAP + caveat, Optional.empty(), Severity.WARNING));
     }

@@ -8,6 +8,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.references.OpenPorts;
+import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Ports;
@@ -29,7 +30,22 @@ public final class ProbeOnWrongPort implements NodeRule {
       probe.asProgressProbe().ifPresent(script -> checkAwaitedPort(node, probe, script, reporter));
       if (node.index() == 0) {
         checkExecCommand(node, probe, reporter);
+        checkAgent(node, probe, reporter);
       }
+    }
+  }
+
+  private static void checkAgent(KafkaNode node, Probe probe, Reporter reporter) {
+    if (InSyncProbe.isAgentCommand(probe.node().textsAt("exec", "command"))
+        && node.agent().isAbsent()) {
+      report(
+              node,
+              probe,
+              probe.node().locationOf("exec", "command"),
+              "reads the agent's status, but Kafka starts without the agent",
+              reporter)
+          .help(
+              "keep -javaagent in KAFKA_OPTS, and add your own options with jvmOptions. To run Kafka without the agent's protections, replace the patch with \"agent: false\" in kafka.yaml");
     }
   }
 

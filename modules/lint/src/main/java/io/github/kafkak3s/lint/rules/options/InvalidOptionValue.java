@@ -94,7 +94,18 @@ public final class InvalidOptionValue implements LintRule {
     return findValueProblem(setting, node)
         .map(reason -> new Problem(reason, helpText(setting, node)))
         .or(() -> findStructureProblem(setting, node))
-        .or(() -> findEmptyListProblem(setting, node));
+        .or(() -> findEmptyListProblem(setting, node))
+        .or(() -> findMissingAgentClass(setting, node));
+  }
+
+  private static Optional<Problem> findMissingAgentClass(NodeProperty setting, KafkaNode node) {
+    return setting
+        .value()
+        .filter(value -> setting.name().endsWith(".class") && node.agent().cannotLoad(value))
+        .map(
+            value -> new Problem(
+                "the class %s is in node.jar, which the pod does not load".formatted(value),
+                "use \"agent: true\" in kafka.yaml, and keep the generated KAFKA_OPTS and CLASSPATH. With \"agent: false\", remove this setting"));
   }
 
   /**

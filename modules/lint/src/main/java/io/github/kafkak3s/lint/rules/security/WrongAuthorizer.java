@@ -25,7 +25,10 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.effectiveConfig().spaceGuard().isPresent() && node.agent().lacksClasses()) {
+    if (node.effectiveConfig()
+        .spaceGuard()
+        .filter(guard -> node.agent().cannotLoad(guard.className()))
+        .isPresent()) {
       reportMissingSpaceGuard(reporter, node);
     }
     Optional<NodeProperty> fact =

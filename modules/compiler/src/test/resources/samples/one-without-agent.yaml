@@ -1,0 +1,12 @@
+# One node with both roles.
+apiVersion: kafka-k3s/v1
+kind: KafkaCluster
+metadata: {name: kafka, namespace: kafka}
+spec:
+  agent: false
+  version: 4.3.1
+  image: {repository: docker.io/apache/kafka, tag: 4.3.1}
+  clusterId: q3mBf0RzTkSVh7nXw2LdYA
+  bootstrap: true
+  nodePools:
+    kafka: {replicas: 1, storage: {size: 10Gi}}
