@@ -9,10 +9,8 @@ import io.github.kafkak3s.compiler.render.VersionAnnotations;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.Protection;
 import io.github.kafkak3s.compiler.version.Protection.Scope;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.Agent;
@@ -71,16 +69,16 @@ record AgentChanges(IndexedBundle before, IndexedBundle after) {
         .protection()
         .map(Protection::scope)
         .filter(scope ->
-            feature.isIn(levelOf(was)) && isIn(scope, was, before) && isIn(scope, now, after))
+            isInDefaults(feature, was) && isIn(scope, was, before) && isIn(scope, now, after))
         .isPresent();
   }
 
   /** A version of a later plugin, which a revert can replace, has all known features. */
-  private static Level levelOf(KafkaNode node) {
+  private static boolean isInDefaults(Feature feature, KafkaNode node) {
     try {
-      return VersionReader.levelOf(node.workload().object());
+      return feature.isIn(VersionReader.levelOf(node.workload().object()));
     } catch (UnusableBundleException e) {
-      return Upgrades.NEWEST.level();
+      return true;
     }
   }
 
@@ -105,7 +103,7 @@ record AgentChanges(IndexedBundle before, IndexedBundle after) {
   }
 
   private static Agent.State stateOf(Feature feature, KafkaNode node) {
-    if (!feature.isIn(levelOf(node))) {
+    if (!isInDefaults(feature, node)) {
       return Agent.State.INACTIVE;
     }
     // With "agent: false", the format script provides the features that do not need the agent.

@@ -60,7 +60,7 @@ class LocalClusterTest {
       PodPlan plan = cluster.pods().get(0).plan();
 
       assertTrue(plan.format().command().contains("--ignore-formatted"));
-      assertTrue(plan.command().contains(plan.directory().resolve("readiness").toString()));
+      assertTrue(plan.readinessFile().isPresent());
       assertEquals(9091, plan.probedPort());
     }
   }
