@@ -7,6 +7,8 @@ import com.google.common.jimfs.Jimfs;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
+import io.github.kafkak3s.core.diagnostics.CompilerRules;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.io.IOException;
@@ -67,12 +69,12 @@ public final class GoldenBundles {
     return deploy;
   }
 
-  /** Compiles a case and fails on any finding. */
+  /** Compiles a case and fails on any unexpected finding. */
   static Compilation compile(Path directory) {
     Findings findings = new Findings();
     Optional<Compilation> compilation =
         KafkaCompiler.compile(directory, directory.resolve("kafka.yaml"), findings);
-    assertEquals(List.of(), findings.sorted());
+    assertEquals(List.of(), unexpectedFindings(findings));
     return compilation.orElseThrow();
   }
 
@@ -87,5 +89,12 @@ public final class GoldenBundles {
       texts.put("notes.txt", String.join("\n", compilation.notes()) + "\n");
     }
     return texts;
+  }
+
+  /** Omits the warning about a minimum ISR of 1, which cases need for topics with two replicas. */
+  public static List<Finding> unexpectedFindings(Findings findings) {
+    return findings.sorted().stream()
+        .filter(finding -> !finding.rule().equals(CompilerRules.MIN_ISR_ONE))
+        .toList();
   }
 }

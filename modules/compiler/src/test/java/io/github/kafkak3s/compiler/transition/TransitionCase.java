@@ -8,6 +8,7 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.GoldenFiles;
 import io.github.kafkak3s.LineEdits;
 import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
@@ -151,7 +152,7 @@ record TransitionCase(
         CompileOptions.NONE.accepting(
             committed.stream().collect(Collectors.toMap(Bundle::directory, bundle -> accepted))),
         findings);
-    assertEquals(List.of(), findings.sorted());
+    assertEquals(List.of(), GoldenBundles.unexpectedFindings(findings));
     return compilation.orElseThrow().bundles();
   }
 }
