@@ -38,13 +38,12 @@ spec:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     num.partitions: 6
+    ssl.enabled.protocols: TLSv1.3
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
     # Left out: num.io.threads (from a Secret)
     # Left out: background.threads (its value is computed when the pod starts)
-    # Left out: ssl.enabled.protocols: TLSv1.3 (KK0007: the Kafka property "ssl.enabled.protocols"
-    # cannot be set under config, because the plugin generates it)
 # This file replaces these objects: StatefulSet events.
 # Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys],
 # volumes[events-claim0].
@@ -87,7 +86,6 @@ spec:
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
 #>   - The new listener CLIENT_TLS is internal (port 9095, SASL_SSL, SCRAM-SHA-512).
-#>   - Values that were left out (KK0007): spec.config.ssl.enabled.protocols.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys], volumes[events-claim0].
 #>   - Environment variables that were not imported: KAFKA_GC_LOG_OPTS, TZ.

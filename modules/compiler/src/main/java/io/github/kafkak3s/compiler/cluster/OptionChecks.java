@@ -42,14 +42,15 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
     Map<String, String> file = NodeOptions.mergeConfigs(config, Map.of());
     for (Map.Entry<String, Option> option : config.entrySet()) {
       checkProperty(option.getKey(), option.getValue(), file);
+      new TlsAlgorithmChecks(file, findings).check(option.getKey(), option.getValue());
     }
   }
 
   private void checkProperty(String name, Option option, Map<String, String> file) {
     Optional<ListenerOption> limit = ListenerOption.parse(name)
-        .filter(each -> each.isLimit() || BROKER_LIMITS.contains(each.option()));
+        .filter(each -> each.isTunable() || BROKER_LIMITS.contains(each.option()));
     if (limit.isPresent()) {
-      checkListenerLimit(name, limit.get().option(), option);
+      checkListenerProperty(name, limit.get().option(), option);
       return;
     }
     String field = ComputedOptions.controllingFieldOf(name).orElse(null);
@@ -68,7 +69,7 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
     }
   }
 
-  private void checkListenerLimit(String name, String limit, Option option) {
+  private void checkListenerProperty(String name, String limit, Option option) {
     List<String> validNames = listeners.stream()
         .map(each -> ListenerOption.prefix(each.name()) + limit)
         .toList();
@@ -110,8 +111,8 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
     findings.add(
         InputRules.COMPILER_MANAGED_PROPERTY,
         option.keyLocation(),
-        "the Kafka property \"%s\" cannot be set under config, because the plugin generates it"
-            .formatted(name),
+        "the Kafka property \"%s\" cannot be set under config, because %s"
+            .formatted(name, ComputedOptions.reasonFor(name)),
         "remove the property. The plugin derives its value from " + field);
   }
 

@@ -22,6 +22,17 @@ public record ListenerOption(String option) {
       "connections.max.reauth.ms",
       "num.network.threads");
 
+  /** The security settings of a listener that affect neither credentials nor principals. */
+  private static final Set<String> HANDSHAKE_SETTINGS = Set.of(
+      "ssl.enabled.protocols",
+      "ssl.cipher.suites",
+      "ssl.protocol",
+      "ssl.provider",
+      "ssl.secure.random.implementation",
+      "ssl.keymanager.algorithm",
+      "ssl.trustmanager.algorithm",
+      "sasl.server.max.receive.size");
+
   /** Returns the property prefix for a listener, such as {@code listener.name.client.}. */
   public static String prefix(String listener) {
     return PREFIX + listener.toLowerCase(Locale.ROOT) + ".";
@@ -47,6 +58,11 @@ public record ListenerOption(String option) {
   /** Returns whether this is a limit, rather than a part of the listener's security settings. */
   public boolean isLimit() {
     return LIMITS.contains(option);
+  }
+
+  /** Returns whether kafka.yaml may set this property for a single listener. */
+  public boolean isTunable() {
+    return isLimit() || HANDSHAKE_SETTINGS.contains(option);
   }
 
   Optional<KafkaOption> definition(OptionCatalogue catalogue) {

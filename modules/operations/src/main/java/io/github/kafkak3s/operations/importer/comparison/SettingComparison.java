@@ -78,9 +78,7 @@ final class SettingComparison {
   private static Set<String> namesSetOn(List<NodeFacts> nodes) {
     Set<String> names = new TreeSet<>();
     nodes.forEach(node -> names.addAll(node.settings().values().keySet()));
-    names.removeIf(
-        name -> ComputedOptions.controllingFieldOf(ListenerOption.withoutPrefixOfLimit(name))
-            .isPresent());
+    names.removeIf(name -> ComputedOptions.controllingFieldOf(name).isPresent());
     names.removeAll(SecurityOptions.certificateProperties().keySet());
     return names;
   }

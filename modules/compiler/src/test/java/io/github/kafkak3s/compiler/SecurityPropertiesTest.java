@@ -1,0 +1,70 @@
+package io.github.kafkak3s.compiler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.core.diagnostics.Finding;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which TLS and SASL properties kafka.yaml may set. */
+class SecurityPropertiesTest {
+  @TempDir
+  Path directory;
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ssl.enabled.protocols: [TLSv1.2, TLSv1.3]
+      ssl.enabled.protocols: TLSv1.3, ssl.cipher.suites: TLS_AES_256_GCM_SHA384
+      ssl.cipher.suites: TLS_AES_256_GCM_SHA384
+      ssl.protocol: TLSv1.3, ssl.secure.random.implementation: DRBG
+      sasl.server.max.receive.size: 65536, sasl.login.read.timeout.ms: 5000
+      listener.name.apps.ssl.enabled.protocols: TLSv1.3
+      """)
+  void acceptsPropertiesThatThePluginDoesNotDependOn(String config) throws IOException {
+    assertEquals(List.of(), compile(config));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ssl.enabled.protocols: TLS1.3 | KK3009 | TLS version
+      ssl.enabled.protocols: TLSv1.1 | KK3009 | TLS version
+      ssl.cipher.suites: ECDHE-RSA-AES256-GCM-SHA384 | KK3009 | cipher suite
+      ssl.enabled.protocols: TLSv1.2, listener.name.apps.ssl.cipher.suites: TLS_AES_256_GCM_SHA384 | KK3009 | enabled TLS versions
+      ssl.enabled.protocol: TLSv1.3 | KK3008 | ssl.enabled.protocol
+      listener.name.other.ssl.enabled.protocols: TLSv1.3 | KK3008 | no listener
+      ssl.principal.mapping.rules: DEFAULT | KK0007 | ACLs
+      ssl.endpoint.identification.algorithm: "" | KK0007 | host names
+      sasl.server.callback.handler.class: a.B | KK0007 | replace the authentication
+      ssl.truststore.type: JKS | KK0007 | generates it
+      """)
+  void statesWhyAPropertyIsRejected(String config, String rule, String reason) throws IOException {
+    List<Finding> findings = compile(config);
+    assertEquals(List.of(rule), findings.stream().map(each -> each.rule().id()).toList());
+    assertTrue(findings.get(0).message().contains(reason), findings::toString);
+  }
+
+  private List<Finding> compile(String config) throws IOException {
+    Path file = Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka}
+        spec:
+          version: 4.3.1
+          tls: {secret: kafka-tls}
+          authentication: scram-sha-512
+          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
+          listeners: {APPS: {port: 9192, for: clients}}
+          config: {%s}
+        """.formatted(config));
+    Findings findings = new Findings();
+    KafkaCompiler.compile(directory, file, findings);
+    return findings.sorted();
+  }
+}
