@@ -323,7 +323,9 @@ public final class LintRun {
     }
     List<RelatedLocation> related = new ArrayList<>();
     related.add(new RelatedLocation(
-        objectFinding.location(), "the generated manifest for this line", true));
+        objectFinding.location(),
+        "the generated manifest for this line",
+        RelatedLocation.Kind.GENERATED));
     related.addAll(objectFinding.finding().related());
     Finding finding = objectFinding.finding().withLocations(source.get().location(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();

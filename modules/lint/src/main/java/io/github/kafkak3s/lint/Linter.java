@@ -288,8 +288,10 @@ final class Linter {
     List<RelatedLocation> related = new ArrayList<>(worst.finding().related());
     for (ObjectFinding other : findings) {
       if (other != worst && related.size() < MAX_RELATED_LOCATIONS) {
-        related.add(
-            new RelatedLocation(other.finding().location(), other.finding().message()));
+        related.add(new RelatedLocation(
+            other.finding().location(),
+            other.finding().message(),
+            RelatedLocation.Kind.MERGED_FINDING));
       }
     }
     Finding finding = worst.finding();

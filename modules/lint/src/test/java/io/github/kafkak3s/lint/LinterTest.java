@@ -98,7 +98,10 @@ class LinterTest {
     assertEquals(List.of("x.yaml:6 KK1001 error", "x.yaml:12 KK1001 error"), lint(rule));
     Finding worst = runRules(rule).get(0);
     assertEquals("second", worst.message());
-    assertEquals(List.of(new RelatedLocation(locationAt(5, "/data/a"), "first")), worst.related());
+    assertEquals(
+        List.of(new RelatedLocation(
+            locationAt(5, "/data/a"), "first", RelatedLocation.Kind.MERGED_FINDING)),
+        worst.related());
     assertEquals(3, lint(rule.perValue()).size());
   }
 

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.LintReport;
@@ -30,6 +31,9 @@ public final class LintConsole {
    * The number of findings that are shown with their consequence and help in a shortened report.
    */
   private static final int MAX_FINDINGS_WITH_ADVICE = 3;
+
+  /** The number of merged findings that a shortened report names below a finding's help. */
+  private static final int MAX_MERGED_MESSAGES = 3;
 
   /** The maximum number of lines in a shortened report. */
   private static final int MAX_BRIEF_LINES = 20;
@@ -156,8 +160,10 @@ public final class LintConsole {
       Map<Rule, Finding> others = new LinkedHashMap<>();
       group.forEach(finding -> others.putIfAbsent(finding.rule(), finding));
       others.remove(first.rule());
-      long same =
-          group.stream().filter(each -> each.rule().equals(first.rule())).count();
+      long same = group.stream()
+          .filter(each -> each.rule().equals(first.rule()))
+          .mapToLong(each -> 1L + mergedMessagesOf(each).size())
+          .sum();
       String consequences =
           others.keySet().stream().map(Rule::id).collect(Collectors.joining(", "));
       addLine(
@@ -167,6 +173,13 @@ public final class LintConsole {
               + (consequences.isEmpty() ? "" : ". This also causes " + consequences));
       if (groups++ < MAX_FINDINGS_WITH_ADVICE) {
         text.formatConsequenceAndHelp(first).forEach(line -> addLine(first, line));
+        List<String> merged = mergedMessagesOf(first);
+        if (!merged.isEmpty()) {
+          addLine(
+              first,
+              "  also: "
+                  + merged.stream().limit(MAX_MERGED_MESSAGES).collect(Collectors.joining("; ")));
+        }
       }
       // Always show an error caused by a warning, because it fails the build.
       others.values().stream()
@@ -174,6 +187,15 @@ public final class LintConsole {
           .forEach(finding -> addLine(finding, text.formatFirstLine(finding)));
       shown += group.size();
     }
+  }
+
+  private static List<String> mergedMessagesOf(Finding finding) {
+    return finding.related().stream()
+        .filter(each -> each.kind() == RelatedLocation.Kind.MERGED_FINDING)
+        .map(RelatedLocation::text)
+        .filter(message -> !message.equals(finding.message()))
+        .distinct()
+        .toList();
   }
 
   private void addFindingGroup(List<Finding> group) {

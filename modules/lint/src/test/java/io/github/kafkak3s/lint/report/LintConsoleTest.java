@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.RelatedLocation;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LintConsoleTest {
@@ -62,6 +64,27 @@ class LintConsoleTest {
             "  kafka.yaml:3:1: replication factor 3"),
         lines(SampleReports.withEveryKindOfFinding(), Map.of("deploy/a b&c/kafka.yaml", source))
             .subList(0, 7));
+  }
+
+  @Test
+  void shortReportNamesOrCountsMergedFindings() {
+    SourceLocation location = new SourceLocation("f.yaml", 1, 1, "");
+    List<RelatedLocation> related = List.of(
+        new RelatedLocation(location, "context"),
+        new RelatedLocation(location, "second", RelatedLocation.Kind.MERGED_FINDING));
+    List<Finding> findings = IntStream.range(7001, 7012)
+        .mapToObj(
+            id -> new Rule("KK" + id, "slug", Impact.UNAVAILABLE, Severity.ERROR, "x", List.of()))
+        .map(rule -> new Finding(rule, location, "first", "").withLocations(location, related))
+        .toList();
+    List<String> lines = lines(
+        new LintReport(findings, Map.of(), 0, 0, 0, List.of(), 1, true, List.of()),
+        Map.of(),
+        false);
+    assertEquals("  also: second", lines.get(1));
+    assertEquals(
+        findings.size(),
+        lines.stream().filter(line -> line.endsWith("first (and 1 more)")).count());
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -59,7 +60,10 @@ final class Launcher {
     String name = ProgramClassifier.baseName(path);
     if (invocation.shellFlags().isPresent()) {
       launchShell(invocation, line, launchMode);
-    } else if (run.fileContent(run.resolvePath(path)) != null && path.contains("/")) {
+    } else if (path.contains("/")
+        && readFile(path)
+            .filter(text -> !OpaqueProgram.isInAnotherLanguage(text))
+            .isPresent()) {
       StreamContent script = run.fileContent(run.resolvePath(path));
       launchNestedScript(
           script.toLocatedText(), ShellFlags.parseShebang(script.raw()), words, launchMode);
@@ -182,6 +186,7 @@ final class Launcher {
       run.recordUnresolved("a program with an unknown name");
     } else if (!lasts && launchMode != LaunchMode.EXEC) {
       markArgumentFilesUnknown(name, words);
+      markOtherFilesUnknown(name, words);
     }
     if (!ProgramClassifier.isSilent(name)) {
       run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
@@ -214,11 +219,29 @@ final class Launcher {
           run.state.files.put(path, StreamContent.REMOVED);
         }
       } else if (isWritten) {
-        run.recordUnresolved("the command " + Texts.quote(name) + ", which may change "
-            + ShellText.ofRaw(word.raw()));
-        run.state.files.put(path, StreamContent.unknown(run.currentScriptLine()));
+        markChangedBy(name, word.raw());
       }
     }
+  }
+
+  private void markOtherFilesUnknown(String name, List<ShellField> words) {
+    OpaqueProgram program =
+        new OpaqueProgram(SimpleCommandRunner.rawTextsOf(words), this::readFile);
+    run.state.files.keySet().stream()
+        .filter(program::mayChange)
+        .sorted()
+        .toList()
+        .forEach(path -> markChangedBy(name, path));
+  }
+
+  private void markChangedBy(String program, String path) {
+    run.recordUnresolved(
+        "the command " + Texts.quote(program) + ", which may change " + ShellText.ofRaw(path));
+    run.state.files.put(run.resolvePath(path), StreamContent.unknown(run.currentScriptLine()));
+  }
+
+  private Optional<String> readFile(String path) {
+    return Optional.ofNullable(run.fileContent(run.resolvePath(path))).map(StreamContent::raw);
   }
 
   private FailureHandling failureHandling(LaunchMode launchMode) {

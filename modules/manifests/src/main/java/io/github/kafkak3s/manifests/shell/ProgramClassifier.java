@@ -57,10 +57,15 @@ final class ProgramClassifier {
    * entrypoint of a known image.
    */
   static boolean isLongRunningServer(String name, List<ShellField> words) {
-    if (SERVERS.contains(name) || ENTRY_POINTS.contains(words.get(0).raw())) {
+    if (isStartScript(words.get(0).raw())) {
       return true;
     }
     boolean runsClass = name.equals("java") || name.startsWith("kafka-run-class");
     return runsClass && words.stream().anyMatch(word -> word.raw().equals("kafka.Kafka"));
+  }
+
+  /** Returns whether a path is a server's start script or the entrypoint of a known image. */
+  static boolean isStartScript(String path) {
+    return SERVERS.contains(baseName(path)) || ENTRY_POINTS.contains(path);
   }
 }

@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.shell.Command;
 import io.github.kafkak3s.manifests.shell.Invocation;
 import io.github.kafkak3s.manifests.shell.LocatedText;
+import io.github.kafkak3s.manifests.shell.OpaqueProgram;
 import io.github.kafkak3s.manifests.shell.ScriptInput;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
 import io.github.kafkak3s.manifests.shell.ShellFlags;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Traces a container's command through wrappers and scripts to its main process. */
 final class LaunchTracer {
@@ -72,6 +74,8 @@ final class LaunchTracer {
   private static final Set<String> NON_CONFIGURING_PROGRAMS = Set.of("""
       chgrp chmod chown id kafka-storage kafka-storage.sh ls mkdir rm sleep \
       """.split(" "));
+
+  private static final Set<String> READ_ONLY_VOLUMES = Set.of("configMap", "secret", "projected");
 
   private final ShellSimulator shell;
   private final PodIdentity pod;
@@ -131,6 +135,16 @@ final class LaunchTracer {
     if (kind == Kind.ENTRYPOINT) {
       evaluateCommandVariables();
     }
+    if (kind == Kind.OTHER || kind == Kind.UNKNOWN) {
+      markSharedFilesUnknown(
+          Stream.concat(Stream.of(program), arguments.stream()).map(LocatedWord::text),
+          program.location());
+    }
+    runs.stream()
+        .flatMap(run -> run.commands().stream())
+        .filter(command -> !ENTRYPOINTS.contains(command.words().get(0).text().raw()))
+        .forEach(command -> markSharedFilesUnknown(
+            command.words().stream().map(Command.Word::text), command.location()));
     return new ProcessLaunch(
         kind,
         program,
@@ -144,6 +158,29 @@ final class LaunchTracer {
         List.copyOf(scripts),
         List.copyOf(runs),
         List.copyOf(unresolved));
+  }
+
+  /** Forgets the content of the files from earlier containers that a command may change. */
+  private void markSharedFilesUnknown(Stream<ShellText> words, SourceLocation location) {
+    OpaqueProgram program = new OpaqueProgram(
+        words.map(ShellText::raw).toList(),
+        path -> Optional.ofNullable(files.get(path)).map(file -> file.text().raw()));
+    for (String path : containerFiles.contentsByPath().keySet()) {
+      if (program.mayChange(path) && isWritable(path)) {
+        LocatedText unknown = LocatedText.of(ShellText.unknown(), line -> location);
+        files.put(path, unknown);
+        written.put(path, unknown);
+      }
+    }
+  }
+
+  private boolean isWritable(String path) {
+    return container
+        .mountOf(path)
+        .filter(mount -> !mount.readOnly())
+        .filter(
+            mount -> !READ_ONLY_VOLUMES.contains(pod.workload().volumeSourceType(mount.volume())))
+        .isPresent();
   }
 
   /**

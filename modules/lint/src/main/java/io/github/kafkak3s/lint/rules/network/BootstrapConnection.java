@@ -1,12 +1,15 @@
 package io.github.kafkak3s.lint.rules.network;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.rules.references.BrokerAddress;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A broker port that another workload in the bundle connects to. Such connections are detected from
@@ -15,8 +18,11 @@ import java.util.List;
  * @param target the workload that runs the brokers
  * @param port the container port
  * @param host the host name in the client's configuration
+ * @param importedAddress the location of the address, if the workload merely imports the whole
+ *     ConfigMap that contains it
  */
-record BootstrapConnection(Workload target, int port, String host) {
+record BootstrapConnection(
+    Workload target, int port, String host, Optional<SourceLocation> importedAddress) {
   /** Returns the distinct broker ports that a workload connects to. */
   static List<BootstrapConnection> findAll(ManifestModel bundle, Workload client) {
     List<BootstrapConnection> uses = new ArrayList<>();
@@ -29,10 +35,19 @@ record BootstrapConnection(Workload target, int port, String host) {
             .filter(port -> node.listenerAt(port).isPresent())
             .filter(port -> uses.stream()
                 .noneMatch(use -> use.port == port && use.target.equals(node.workload())))
-            .ifPresent(
-                port -> uses.add(new BootstrapConnection(node.workload(), port, address.host())));
+            .ifPresent(port -> uses.add(new BootstrapConnection(
+                node.workload(), port, address.host(), locationIfImported(address, client))));
       }
     }
     return List.copyOf(uses);
+  }
+
+  private static Optional<SourceLocation> locationIfImported(
+      BrokerAddress address, Workload client) {
+    boolean isImported = address.use() == BrokerAddress.Usage.CONFIG_MAP
+        && ObjectReference.findAllIn(client).stream()
+            .flatMap(reference -> reference.key().stream())
+            .noneMatch(key -> address.node().pointer().endsWith("/" + key));
+    return isImported ? Optional.of(address.node().location()) : Optional.empty();
   }
 }

@@ -1,8 +1,10 @@
 package io.github.kafkak3s.lint.rules.network;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.references.BrokerAddress;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.NetworkPolicyEvaluator;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
@@ -73,14 +75,41 @@ public final class NetworkPolicyBlocks implements LintRule {
     List<BootstrapConnection> uses = BootstrapConnection.findAll(view.bundle(), client);
     for (BootstrapConnection use : uses) {
       view.findDenial(client, use.target(), use.port())
-          .ifPresent(block -> reportBlockedTraffic(
-              reporter, block, client, use.target(), "port %s".formatted(use.port()), consequence));
+          .map(block -> reportBlockedTraffic(
+              reporter, block, client, use.target(), "port %s".formatted(use.port()), consequence))
+          .filter(finding -> mayBeMeantForAnotherWorkload(view, use))
+          .ifPresent(NetworkPolicyBlocks::markAsPossibleClient);
     }
     if (!uses.isEmpty()) {
       view.findDnsDenial(client)
-          .ifPresent(
-              block -> reportBlockedDns(reporter, block, client, uses.get(0).host(), consequence));
+          .map(block -> reportBlockedDns(reporter, block, client, uses.get(0).host(), consequence))
+          .filter(finding -> mayBeMeantForAnotherWorkload(view, uses.get(0)))
+          .ifPresent(NetworkPolicyBlocks::markAsPossibleClient);
     }
+  }
+
+  /** Returns whether an imported address is also read by a workload that the policies admit. */
+  private static boolean mayBeMeantForAnotherWorkload(
+      NetworkPolicyEvaluator view, BootstrapConnection use) {
+    ManifestModel bundle = view.bundle();
+    return use.importedAddress().isPresent()
+        && bundle.workloads().stream()
+            .filter(other -> bundle.nodesOf(other).isEmpty())
+            .filter(other -> view.findDenial(other, use.target(), use.port()).isEmpty()
+                && view.findDnsDenial(other).isEmpty())
+            .flatMap(other -> BrokerAddress.findBootstrapServers(bundle, other).stream())
+            .anyMatch(address ->
+                address.node().location().equals(use.importedAddress().get()));
+  }
+
+  private static void markAsPossibleClient(Reporter.FindingBuilder finding) {
+    finding
+        .severity(Severity.WARNING)
+        .impact(Impact.OTHER)
+        .consequence(
+            "the pods cannot connect to Kafka. They get its address from a shared ConfigMap, so they may not be clients")
+        .help(
+            "allow this connection only if these pods use Kafka. Otherwise, move the address to a ConfigMap that only clients read");
   }
 
   private static void reportBlockedScrape(
