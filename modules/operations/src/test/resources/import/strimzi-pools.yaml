@@ -70,7 +70,7 @@ spec:
       config:
         cleanup.policy: compact
         # min.insync.replicas was lowered from 3 to 2, so that writes continue while one of the 3
-        # brokers restarts (KK3501).
+        # brokers restarts (KK3501). An acknowledged record can now be on fewer disks.
         min.insync.replicas: 2
 # This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
 # KafkaUser shop, KafkaTopic orders-placed.

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.DiskDemand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +53,40 @@ class RetentionCapacityCheckTest {
     String limits = help.replaceFirst("set (\\S+)=(\\d+) and (\\S+)=(\\d+) .*", "$1: $2, $3: $4");
     assertEquals(
         List.of(), compileAndGetFindings("{}", "{a: {partitions: 5, config: {" + limits + "}}}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 20", "60, 1", "1, 100"})
+  void largeTopicGetsTheSpaceThatSmallTopicsLeave(int topics, int partitions) throws IOException {
+    String small = repeat(
+        topics,
+        "{partitions: %s, config: {retention.bytes: 16777216, segment.bytes: 8388608}}"
+            .formatted(partitions));
+    String help = compileAndGetFindings("{}", "{orders: {partitions: 6}, " + small + "}")
+        .get(0)
+        .help();
+    String limits = help.replaceFirst("set (\\S+)=(\\d+) and (\\S+)=(\\d+) .*", "$1: $2, $3: $4");
+    assertTrue(Long.parseLong(limits.split("[ ,]")[1]) > 800L << 20, help);
+    assertTrue(help.endsWith(DiskDemand.DELETION_WARNING), help);
+    assertEquals(
+        List.of(),
+        compileAndGetFindings(
+            "{}", "{orders: {partitions: 6, config: {" + limits + "}}, " + small + "}"));
+  }
+
+  @Test
+  void advisesNoTinyLimitForManyTopics() throws IOException {
+    String help = compileAndGetFindings(
+            "{log.retention.bytes: 1073741824}", "{" + repeat(300, "{}") + "}")
+        .get(0)
+        .help();
+    assertTrue(help.startsWith(DiskDemand.INDIVIDUAL_LIMITS_HELP), help);
+  }
+
+  private static String repeat(int topics, String spec) {
+    return IntStream.range(0, topics)
+        .mapToObj(i -> "t" + i + ": " + spec)
+        .collect(Collectors.joining(", "));
   }
 
   @Test

@@ -55,7 +55,7 @@ class DataAdviceTest {
       Map.entry("KK6005", "retains PVCs"),
       Map.entry("KK6007", "changes only the access mode"),
       Map.entry("KK6008", "removes a mount that hides data, and refers to the steps"),
-      Map.entry("KK6010", "keeps the data in place, or refers to the steps"),
+      Map.entry("KK6010", "warns of the loss, or refers to the steps"),
       Map.entry("KK6011", "retains volumes"),
       Map.entry("KK6014", "changes unbound PVCs, and says that removing a PVC deletes its data"),
       Map.entry("KK7001", "--cascade=orphan keeps pods and PVCs"),
@@ -132,6 +132,35 @@ class DataAdviceTest {
         .toList();
     assertEquals(1, helps.size());
     assertTrue(helps.get(0).endsWith(Reporter.MOVE_WARNING), helps::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "apache/kafka:4.1.1, /var/lib/kafka",
+    "apache/kafka:3.9.1, /var/lib",
+    "confluentinc/cp-kafka:8.0.0, /var/lib/kafka"
+  })
+  void warnsThatMountingAHiddenPvcDeletesRecords(String image, String mount) throws IOException {
+    String help = helpOf(
+        "KK6010",
+        lint("apache/kafka:4.1.1", image, "mountPath: " + DATA_VOLUME, "mountPath: " + mount));
+    assertTrue(help.contains("deletes the records"), help);
+  }
+
+  /** Before Kafka 3.7, a minimum above an existing topic's replication factor stops its writes. */
+  @ParameterizedTest
+  @CsvSource({"confluentinc/cp-kafka:7.6.0", "confluentinc/cp-kafka:7.4.0", "apache/kafka:4.1.1"})
+  void addsReplicasBeforeItRaisesTheMinimum(String image) throws IOException {
+    String help = helpOf("KK3503", lint("apache/kafka:4.1.1", image, "replicas: 1", "replicas: 3"));
+    assertTrue(help.contains("first give existing topics at least 3 replicas"), help);
+  }
+
+  private static String helpOf(String id, List<Finding> findings) {
+    return findings.stream()
+        .filter(each -> each.rule().id().equals(id))
+        .findFirst()
+        .orElseThrow()
+        .help();
   }
 
   /** Lints a single node, after replacing each odd argument with the argument that follows it. */

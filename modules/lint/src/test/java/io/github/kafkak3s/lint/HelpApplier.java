@@ -35,7 +35,7 @@ final class HelpApplier {
       editForHelpPattern(
           "^rename the (?:variable|setting) to ([\\w.]+)(?:\\. |$)", HelpApplier::renameSetting),
       editForHelpPattern(
-          "^remove (?:this (?:setting|variable|field)|one of the two \\w+)(?:$|, because|, or )",
+          "^remove (?:this (?:setting|variable|field)|(?:one|the first) of the two \\w+)(?:$|, which|, because|, or )",
           HelpApplier::removeSetting),
       editForHelpPattern("^remove (-[^ ,]+)(?:$|, and put exec)", HelpApplier::removeArgument),
       editForHelpPattern("^remove \"(.+)\" from the command", HelpApplier::removeCommand),

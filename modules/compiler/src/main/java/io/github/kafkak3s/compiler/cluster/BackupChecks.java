@@ -134,7 +134,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
                   + " not start if its log directory contains a directory that is not a partition")
               .formatted(pool.name()),
           "remove spec.backup until you have replaced these brokers with a pool that does not "
-              + "set logDir");
+              + "set logDir. Until then, the cluster has no backups");
     }
   }
 

@@ -71,7 +71,8 @@ public final class RetentionCapacityCheck {
           location,
           "topic \"%s\" has retention.bytes=%s, so its partitions have no size limit"
               .formatted(name, bytes),
-          "set retention.bytes to the maximum size of a partition, because full disks stop all writes");
+          "set retention.bytes to the maximum size of a partition, because full disks stop all writes"
+              + DiskDemand.DELETION_WARNING);
     }
   }
 
@@ -90,8 +91,8 @@ public final class RetentionCapacityCheck {
         topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
         largestTopicLocation,
         excess.get(),
-        demand.topicLimitsHelp()
-            + " for each topic that exceeds these values, or enlarge the volumes. Full disks stop all writes");
+        demand.topicLimitsHelp() + ", because full disks stop all writes"
+            + DiskDemand.DELETION_WARNING);
   }
 
   /**
@@ -111,12 +112,18 @@ public final class RetentionCapacityCheck {
     String sideEffects = isNew
         ? ""
         : "\n  That restarts the brokers, and Kafka deletes the oldest records of larger partitions.";
-    return check.demand.findExcess().map(excess ->
-        """
+    String advice = check
+        .demand
+        .brokerLimitsHelp()
+        .map(limits -> "To make room for twice as many partitions, %s in spec.config.%s"
+            .formatted(limits, sideEffects))
+        .orElse("To limit them, " + DiskDemand.INDIVIDUAL_LIMITS_HELP + DiskDemand.DELETION_WARNING
+            + ".");
+    return check.demand.findExcess().map(excess -> """
       %s. Full disks stop all writes.
-        To make room for twice as many partitions, %s in spec.config.%s
+        %s
         If the topics stay small, add "lint: {rules: {KK6002: {severity: off, reason: small topics}}}" to spec.
-      """.formatted(excess, check.demand.brokerLimitsHelp(), sideEffects).strip());
+      """.formatted(excess, advice).strip());
   }
 
   /**

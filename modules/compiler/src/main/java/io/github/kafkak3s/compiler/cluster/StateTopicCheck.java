@@ -74,7 +74,7 @@ record StateTopicCheck(
           option.map(Option::location).orElse(topic.location()),
           "topic \"%s\" has cleanup.policy=%s, so Kafka deletes the state that %s stores there"
               .formatted(name, policy, program),
-          "set \"cleanup.policy: compact\" in the topic's config");
+          "set \"cleanup.policy: compact\" in the topic's config. Kafka then keeps only the last record of each key");
     }
   }
 

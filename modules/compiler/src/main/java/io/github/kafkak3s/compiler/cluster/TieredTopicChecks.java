@@ -77,7 +77,7 @@ record TieredTopicChecks(List<Pool> pools, BrokerConfig controller, Findings fin
           "topic \"%s\" has %s=true and cleanup.policy=%s"
                   .formatted(name, REMOTE_STORAGE_ENABLE, policy)
               + REJECTION_SUFFIX,
-          "write \"cleanup.policy: delete\", or remove %s. Compacted topics cannot use tiered storage"
+          "remove %s, because compacted topics cannot use tiered storage. With \"cleanup.policy: delete\" instead, Kafka would delete even the last record of a key"
               .formatted(REMOTE_STORAGE_ENABLE));
     }
     long millis = controller.longValue(config, "retention.ms");

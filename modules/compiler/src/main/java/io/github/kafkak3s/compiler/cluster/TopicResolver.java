@@ -121,7 +121,7 @@ final class TopicResolver {
             spec.find(TopicSpec.STATE).get().location(),
             "topic \"%s\" is marked for deletion with \"state: absent\", but also has other fields"
                 .formatted(name),
-            "remove the other fields, or remove \"state\" to keep the topic");
+            "to keep the topic, remove \"state\". To delete the topic and its records, remove the other fields");
       }
       return new Topic(name, true, Optional.empty(), Optional.empty(), Map.of());
     }
@@ -186,7 +186,8 @@ final class TopicResolver {
               spec.value(TopicSpec.CONFIG).get(option).keyLocation(),
               "topic \"%s\" has cleanup.policy=compact, so its %s has no effect. Kafka keeps the last record of each key"
                   .formatted(name, option),
-              "write \"%s: [compact, delete]\", or remove %s".formatted(CLEANUP_POLICY, option));
+              "remove %s. To delete old records, even the last one of a key, write \"%s: [compact, delete]\" instead"
+                  .formatted(option, CLEANUP_POLICY));
         }
       }
       return;

@@ -1,10 +1,31 @@
 package io.github.kafkak3s.core.kafka;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Adds up the disk space that topics can use, and compares the total with a broker's disk. */
 public final class DiskDemand {
+  /** The end of every help text that lowers a size limit. */
+  public static final String DELETION_WARNING =
+      ". Warning: Kafka then deletes the oldest records of any partition that exceeds the limit";
+
+  /** The advice if no common limit is useful. */
+  public static final String INDIVIDUAL_LIMITS_HELP =
+      "set retention.bytes and segment.bytes in each topic to the size that it needs, and enlarge the volumes if their total does not fit";
+
   private static final long MEBI = 1L << 20;
+
+  /**
+   * The smallest partition size that is advised for several topics. Most of them stay small, so a
+   * lower limit would only delete the records of the few large topics.
+   */
+  private static final long MIN_COMMON_SHARE_MIB = 128;
+
+  private record TopicSize(long replicas, double replicaMib) {}
+
+  private final List<TopicSize> topics = new ArrayList<>();
 
   private final int brokers;
   private final long diskMib;
@@ -33,7 +54,9 @@ public final class DiskDemand {
    * @param count the number of replicas across all partitions
    */
   public double addTopic(long count, long retentionBytes, long segmentBytes) {
-    double mebibytes = ((double) retentionBytes + segmentBytes) / MEBI * count;
+    double replicaMib = ((double) retentionBytes + segmentBytes) / MEBI;
+    topics.add(new TopicSize(count, replicaMib));
+    double mebibytes = replicaMib * count;
     topicsMib += mebibytes;
     replicas += count;
     return mebibytes;
@@ -53,28 +76,58 @@ public final class DiskDemand {
             .formatted(neededMib, diskMib));
   }
 
-  /** Returns advice on the limits that make the topics fit, if each topic sets them. */
+  /**
+   * Returns advice on the topic limits that fit. The large topics share the space that the small
+   * topics leave.
+   */
   public String topicLimitsHelp() {
-    return limitsHelp("", replicas);
+    List<TopicSize> bySize = topics.stream()
+        .sorted(Comparator.comparingDouble(TopicSize::replicaMib))
+        .toList();
+    double freeMib = usableMib();
+    long largeReplicas = replicas;
+    int largeTopics = bySize.size();
+    for (TopicSize topic : bySize) {
+      if (largeTopics == 1 || topic.replicaMib() > shareOf(freeMib, largeReplicas)) {
+        break;
+      }
+      freeMib -= topic.replicaMib() * topic.replicas() / brokers;
+      largeReplicas -= topic.replicas();
+      largeTopics--;
+    }
+    return describeLimits("", shareOf(freeMib, largeReplicas), largeTopics > 1)
+        .map(limits -> limits + " in each topic whose limits are higher, or enlarge the volumes")
+        .orElse(INDIVIDUAL_LIMITS_HELP);
   }
 
   /**
    * Returns advice on the broker defaults that make the topics fit. They leave room for as many
-   * partitions again, because changing them restarts the brokers.
+   * partitions again, because changing them restarts the brokers. Returns empty if the limit would
+   * be tiny.
    */
-  public String brokerLimitsHelp() {
-    return limitsHelp("log.", 2 * replicas);
+  public Optional<String> brokerLimitsHelp() {
+    return describeLimits("log.", shareOf(usableMib(), 2 * replicas), true);
+  }
+
+  /** Returns at most 80% of the disk, and leaves space for the metadata log. */
+  private long usableMib() {
+    return Math.min(diskMib * 8 / 10, diskMib - metadataMib);
+  }
+
+  private long shareOf(double spaceMib, long count) {
+    long replicasPerBroker = Math.max(1, (count + brokers - 1) / brokers);
+    return Math.max(2, (long) spaceMib / replicasPerBroker);
   }
 
   /**
-   * Suggests limits that fill at most 80% of the disk, and leave space for the metadata log. The
-   * segment size never exceeds the brokers' own, because larger segments slow down recovery.
+   * The segment size never exceeds the brokers' own, because larger segments slow down recovery.
    */
-  private String limitsHelp(String prefix, long count) {
-    long usableMib = Math.min(diskMib * 8 / 10, diskMib - metadataMib);
-    long share = Math.max(2, usableMib / ((count + brokers - 1) / brokers));
-    long segment = Math.max(1, Math.min(segmentMib, share / 4));
-    return "set %1$sretention.bytes=%2$s and %1$ssegment.bytes=%3$s"
-        .formatted(prefix, (share - segment) * MEBI, segment * MEBI);
+  private Optional<String> describeLimits(String prefix, long shareMib, boolean isCommon) {
+    if (isCommon && shareMib < MIN_COMMON_SHARE_MIB) {
+      return Optional.empty();
+    }
+    long segment = Math.max(1, Math.min(segmentMib, shareMib / 4));
+    return Optional.of("set %1$sretention.bytes=%2$s and %1$ssegment.bytes=%3$s"
+        .formatted(prefix, (shareMib - segment) * MEBI, segment * MEBI));
   }
 }

@@ -104,7 +104,7 @@ final class ReplicationFields {
     draft.put(brokers - 1L, path);
     rulesByField.put(path, "KK3501");
     draft.addComment(
-        "%s was lowered from %s to %s, so that writes continue while one of the %s brokers restarts (KK3501)."
+        "%s was lowered from %s to %s, so that writes continue while one of the %s brokers restarts (KK3501). An acknowledged record can now be on fewer disks."
             .formatted(nameOf(path), minIsr, brokers - 1, brokers),
         path);
   }

@@ -29,7 +29,8 @@ public final class MutableImage implements TemplateRule {
               isAlone
                   ? "any restart can be an upgrade to another Kafka release"
                   : "a rescheduled pod may run a different Kafka release from the other brokers")
-          .help("set an exact version in the image tag, preferably with the image's digest");
+          .help(
+              "set an exact version in the image tag, preferably with the image's digest. For a running cluster, use the version that it runs, because an older one may not start");
       if (!isAlone) {
         report.markLatent();
       }

@@ -20,7 +20,7 @@ public final class MissingClusterId implements TemplateRule {
                   + " requires it")
           .consequence("the container exits before Kafka starts, and the disk stays unformatted")
           .help(
-              "set CLUSTER_ID to the same value for all pods. Generate the value once with kafka-storage random-uuid");
+              "set CLUSTER_ID to the same value for all pods. Generate the value once with kafka-storage random-uuid. If the disks are already formatted, use the id from their meta.properties instead");
       node.declaredConfig()
           .findExplicit(ConfluentEntrypoint.ZOOKEEPER_CONNECT_PROPERTY)
           .ifPresent(option -> report.causedBy("KK3019"));

@@ -38,6 +38,7 @@ public final class AutoCreateTopics implements ClusterRule {
             isDeclared
                 ? "a client that connects early or misspells a name creates a topic with the default partitions and replicas. That topic does not get the declared settings"
                 : "the partitions of a new topic are offline whenever their broker restarts")
-        .help("set auto.create.topics.enable=false");
+        .help(
+            "set auto.create.topics.enable=false. Writes to a topic then fail until it is created explicitly");
   }
 }

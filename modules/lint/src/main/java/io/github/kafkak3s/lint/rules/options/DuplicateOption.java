@@ -74,7 +74,7 @@ public final class DuplicateOption implements NodeRule {
             .about(entry.name())
             .related(before.location(), "also set here")
             .consequence("Kafka uses the last line, so editing the first one changes nothing")
-            .help("remove one of the two lines");
+            .help("remove the first of the two lines, which Kafka ignores");
       }
     }
   }

@@ -71,7 +71,7 @@ public final class AutoscaledQuorum implements LintRule {
                       : "a new broker gets no partitions of existing topics, and the replicas of a"
                           + " removed broker are lost")
           .help(
-              "remove the autoscaler. When you change the number of brokers, move the partitions with kafka-reassign-partitions");
+              "set replicas to the number of running pods, so that no broker is removed. Then remove the autoscaler. When you change the number of brokers, move the partitions with kafka-reassign-partitions");
     }
   }
 }

@@ -30,7 +30,7 @@ public final class NodeIdOverlap implements ClusterRule {
         .consequence(
             "the controller rejects the second broker with DUPLICATE_BROKER_REGISTRATION. Controllers with the same id reject each other's votes")
         .help(
-            "use separate ranges of node ids, such as 0, 1, 2 for controllers and 100, 101, 102 for brokers");
+            "use separate ranges of node ids, such as 0, 1, 2 for controllers and 100, 101, 102 for brokers. Keep the ids of nodes that hold records, because Kafka does not start on a disk with another id");
     first
         .nodeIdProperty()
         .ifPresent(

@@ -45,7 +45,7 @@ public final class ReplicatedByDeployment implements WorkloadRule {
                 ? RECREATE_CONSEQUENCE
                 : startsEmpty ? EMPTY_DISK_CONSEQUENCE : SHARED_DISK_CONSEQUENCE)
         .help(
-            "replace the Deployment with a StatefulSet. If the pod has a volume, mount the same volume there");
+            "replace the Deployment with a StatefulSet. If the pod has a volume, mount the same volume there. Stop the Deployment first, because two brokers cannot share a log directory");
   }
 
   /**

@@ -101,7 +101,8 @@ public final class VotersDiffer implements ClusterRule {
             .impact(Impact.CANNOT_RUN)
             .consequence(
                 "the other nodes reject this node with INCONSISTENT_CLUSTER_ID. The quorum loses a voter, although the pod's probes still succeed")
-            .help("set the same cluster id on all nodes");
+            .help(
+                "set the same cluster id on all nodes. If disks are already formatted, use the id from the controllers' meta.properties");
         return;
       }
     }

@@ -97,7 +97,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
     ReplicationProperties topics = new ReplicationProperties(
         ReplicaCounts.DEFAULT_REPLICATION_FACTOR, option, defaults.get().settings());
     return new ReplicationRemedy(ReplicaCounts.sourceOf(bundle), List.of(topics), brokers)
-        .helpToAlignMinIsr(value);
+            .helpToAlignMinIsr(value)
+        + ". A running cluster keeps its minimum until you change it with kafka-configs (KK3507)";
   }
 
   /** Returns whether a controller's minimum ISR leaves its topics no spare replica. */

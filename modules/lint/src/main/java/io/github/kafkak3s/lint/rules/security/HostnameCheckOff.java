@@ -27,7 +27,7 @@ public final class HostnameCheckOff implements NodeRule {
                   .consequence(
                       "anyone who has a certificate from the same CA can impersonate a broker")
                   .help(
-                      "remove this setting to get the default, https. Also add every advertised host to the certificates"));
+                      "first add every advertised host to the certificates, or connections will fail. Then remove this setting to get the default, https"));
     }
   }
 }

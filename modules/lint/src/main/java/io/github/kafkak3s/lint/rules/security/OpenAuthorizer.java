@@ -14,26 +14,29 @@ public final class OpenAuthorizer implements NodeRule {
         .filter(fact -> node.declaredConfig()
             .booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY)
             .orElse(false))
-        .ifPresent(fact -> reporter
-            .at(
-                fact.definitionLocation(),
-                AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
-                    + "=true gives every client access to resources that have no ACL")
-            .consequence(
-                "every client can use a new topic until its first ACL is added. From then on, clients without an ACL for that topic are denied")
-            .help(
-                "remove this setting to get the default, false. Then add ACLs for each principal"));
+        .ifPresent(
+            fact -> reporter
+                .at(
+                    fact.definitionLocation(),
+                    AuthorizerSettings.ALLOW_EVERYONE_PROPERTY
+                        + "=true gives every client access to resources that have no ACL")
+                .consequence(
+                    "every client can use a new topic until its first ACL is added. From then on, clients without an ACL for that topic are denied")
+                .help(
+                    "first add ACLs for each principal, because clients without one will be denied. Then remove this setting to get the default, false"));
     node.declaredConfig()
         .findExplicit(AuthorizerSettings.SUPER_USERS_PROPERTY)
         .filter(fact -> new AuthorizerSettings(node.declaredConfig())
             .superUsers()
             .filter(users -> users.contains(AuthorizerSettings.ANONYMOUS_PRINCIPAL))
             .isPresent())
-        .ifPresent(fact -> reporter
-            .at(
-                fact.definitionLocation(),
-                "super.users contains User:ANONYMOUS, which is the principal of every unauthenticated client")
-            .consequence("clients of a PLAINTEXT listener bypass every ACL")
-            .help("replace User:ANONYMOUS with the principals of the brokers and controllers"));
+        .ifPresent(
+            fact -> reporter
+                .at(
+                    fact.definitionLocation(),
+                    "super.users contains User:ANONYMOUS, which is the principal of every unauthenticated client")
+                .consequence("clients of a PLAINTEXT listener bypass every ACL")
+                .help(
+                    "first make all Kafka nodes and clients authenticate, or they will be denied. Then replace User:ANONYMOUS with the principals of the brokers and controllers"));
   }
 }

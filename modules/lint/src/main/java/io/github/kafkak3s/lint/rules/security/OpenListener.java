@@ -79,7 +79,7 @@ public final class OpenListener implements LintRule {
             "clients can connect to port %s without authentication, which bypasses the security of the listener %s"
                 .formatted(plaintextListener.bindAddress().port(), securedListener.name()))
         .help(
-            "secure this listener with SASL_SSL or SSL. Alternatively, remove it or bind it to localhost");
+            "secure this listener with SASL_SSL or SSL. Alternatively, remove it or bind it to localhost. Move its clients to a secured listener first, because they lose access");
     access.ifPresent(
         way -> report.severity(ERROR).related(way.location(), "the listener is exposed here"));
   }

@@ -72,7 +72,7 @@ public final class PlaintextEverywhere implements ClusterRule {
                 ? "any client that can connect to the nodes can read, write and delete all topics"
                 : "every pod that can connect to a listener can read, write and delete all topics")
         .help(
-            "use SSL or SASL_SSL for clients, and set authorizer.class.name. Until then, restrict access with a NetworkPolicy");
+            "use SSL or SASL_SSL for clients, and set authorizer.class.name on brokers and controllers. Clients then need credentials and ACLs. Until then, restrict access with a NetworkPolicy");
     if (access.isPresent()) {
       report.severity(ERROR).related(access.get().location(), "the listener is exposed here");
     }

@@ -72,7 +72,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .consequence(
             "the container runtime mounts an empty directory at the VOLUME path and deletes it with the container. Every restart therefore loses all records")
         .help(
-            ("add a second mount of the PVC with {name: %s, mountPath: %s, %s: %s}. This keeps the existing data in place")
+            ("add a second mount of the PVC with {name: %s, mountPath: %s, %s: %s}. Warning: this edit replaces the containers, which deletes the records and the metadata in them. In a running cluster, first stop the producers and copy the records elsewhere")
                 .formatted(
                     mount.volume(),
                     volume,

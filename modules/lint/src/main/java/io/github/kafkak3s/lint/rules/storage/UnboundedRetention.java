@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint.rules.storage;
 
+import static io.github.kafkak3s.core.kafka.DiskDemand.DELETION_WARNING;
+
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.DiskDemand;
@@ -22,9 +24,6 @@ import java.util.Optional;
 public final class UnboundedRetention implements LintRule {
   private static final String RETENTION_BYTES = "log.retention.bytes";
   private static final long BYTES_PER_MIB = 1L << 20;
-
-  private static final String DELETION_WARNING =
-      ". Warning: Kafka then deletes the oldest records of any partition that exceeds the limit";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -109,6 +108,9 @@ public final class UnboundedRetention implements LintRule {
     }
     DiskDemand demand = ofTopics.findExcess().isPresent() ? ofTopics : ofDefault;
     if (diskMib.isPresent() && demand.findExcess().isPresent()) {
+      String withoutCommonLimit = demand == ofTopics
+          ? DiskDemand.INDIVIDUAL_LIMITS_HELP
+          : "enlarge the volumes, or lower num.partitions. Otherwise, lower log.retention.bytes and log.segment.bytes";
       boolean hasOwnLimits = demand == ofTopics && firstOwnLimit.isPresent();
       reporter
           .at(
@@ -117,8 +119,8 @@ public final class UnboundedRetention implements LintRule {
           .consequence("the disk fills up before size-based retention deletes any records, and "
               + effectOfFullDisk(node))
           .help((hasOwnLimits
-                  ? demand.topicLimitsHelp() + " in each topic whose limits are higher"
-                  : demand.brokerLimitsHelp())
+                  ? demand.topicLimitsHelp()
+                  : demand.brokerLimitsHelp().orElse(withoutCommonLimit))
               + DELETION_WARNING)
           .about(RETENTION_BYTES);
     }

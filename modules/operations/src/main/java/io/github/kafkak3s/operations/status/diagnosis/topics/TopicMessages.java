@@ -121,7 +121,7 @@ final class TopicMessages {
             repair,
             hasOneReplica
                 ? ""
-                : "if every broker already has a replica, lower min.insync.replicas instead")
+                : "if every broker already has a replica, add a broker. A lower min.insync.replicas also helps, but an acknowledged record can then be on fewer disks")
         .withRule(hasOneReplica ? "KK3503" : "KK3501");
   }
 
