@@ -283,6 +283,7 @@ public final class LintRun {
     String directory = bundle.set().directory();
     // Treat a directory without workloads as shared, because several bundles may include it.
     boolean isShared = bundle.workloads().isEmpty()
+        || bundle.set().siblings().mayHaveSeveralForms(bundle.set())
         || bundle.set().importedFiles().containsKey(file)
         || !directory.isEmpty() && !file.startsWith(directory + "/");
     return (isTraced || isShared)

@@ -152,13 +152,18 @@ final class Linter {
     String directory = built.set().directory();
     String builder =
         directory.isEmpty() ? "the kustomization" : "the kustomization in " + directory;
+    String patches = built.set().deployers().stream()
+        .flatMap(deployer -> deployer.inlinePatches().stream())
+        .map(entry -> ", with the patches in " + entry.keyLocation().file())
+        .findFirst()
+        .orElse("");
     List<ObjectFinding> named = new ArrayList<>();
     for (ObjectFinding each : findings) {
       named.add(
           each.isInObjectSourceFile()
                   && !FileNames.isKustomization(each.location().file())
                   && !known.contains(each.keyIgnoringRenames())
-              ? each.withKustomizationNote(builder)
+              ? each.withKustomizationNote(builder + patches)
               : each);
     }
     return named;

@@ -34,9 +34,7 @@ class MutationsTest {
    * so that mutation test cases can build on them.
    */
   private static final Map<String, List<String>> ACCEPTED_WARNINGS = Map.of(
-      "combined", List.of("KK3507", "KK8001"),
       "command", List.of("KK2116"),
-      "dedicated", List.of("KK3507", "KK8001"),
       "environment", List.of("KK2116", "KK8001"),
       "file", List.of("KK2116", "KK8001"),
       "script", List.of("KK2116", "KK8001"));

@@ -297,4 +297,14 @@ public record ManifestModel(
             .toList())
         .replicatesAllTopics();
   }
+
+  /**
+   * Returns whether this plugin has generated the Kafka workloads, even if they were read without
+   * their kafka.yaml.
+   */
+  public boolean hasGeneratedKafka() {
+    return context().isGenerated()
+        || (!kafkaWorkloads().isEmpty()
+            && kafkaWorkloads().stream().allMatch(workload -> workload.object().isGenerated()));
+  }
 }

@@ -97,9 +97,11 @@ public final class LintConsole {
     this.details = detailsCommand;
     this.text = new FindingFormatter(prefix, sources);
     this.showsAll = showsAll;
+    boolean isAlone =
+        report.counts().get(Severity.ERROR) + report.counts().get(Severity.WARNING) == 1;
     // If warnings fail the build, show all of them.
     boolean showsProduction =
-        showsAll || report.isFailure() && report.counts().get(Severity.ERROR) == 0;
+        showsAll || isAlone || report.isFailure() && report.counts().get(Severity.ERROR) == 0;
     Map<Boolean, List<Finding>> findings = report.findings().stream()
         .filter(finding -> showsAll || finding.severity() != Severity.INFO)
         .collect(Collectors.partitioningBy(
@@ -257,7 +259,7 @@ public final class LintConsole {
       shown += findings.size();
       addLine(
           findings.get(0),
-          "… and " + NumberFormat.countWithNoun(findings.size(), "warning")
+          (lines.isEmpty() ? "" : "… and ") + NumberFormat.countWithNoun(findings.size(), "warning")
               + " for production use (" + names + "). To see them, run " + details);
     }
   }

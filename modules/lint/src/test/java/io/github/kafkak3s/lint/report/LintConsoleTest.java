@@ -237,6 +237,14 @@ class LintConsoleTest {
   }
 
   @Test
+  void printsLoneProductionWarningInFull() {
+    Finding warning = error("KK8001", Impact.IN_PRODUCTION, 2).withSeverity(Severity.WARNING);
+    assertEquals(
+        List.of("f.yaml:2:1: warning KK8001 rule-KK8001: m2", "  help: do it"),
+        lines(report(List.of(warning), 0), Map.of(), false));
+  }
+
+  @Test
   void summarizesProductionWarningsInOneLine() {
     List<Finding> findings = List.of(
         error("KK6008", Impact.RECORDS_LOST, 1).withSeverity(Severity.WARNING),

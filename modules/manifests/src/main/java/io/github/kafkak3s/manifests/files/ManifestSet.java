@@ -9,6 +9,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.bundle.ManifestFile;
+import io.github.kafkak3s.manifests.kustomize.DeployerPatches;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.kustomize.KustomizeBuild;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
@@ -232,6 +233,17 @@ public record ManifestSet(
     Set<K8sObject> all = new LinkedHashSet<>();
     objects.forEach(object -> all.add(object.beforeKustomize()));
     return copyWith(List.copyOf(all), KustomizeOutcome.EMPTY, importedFiles);
+  }
+
+  /**
+   * Returns a copy with the inline patches of a Flux Kustomization or Argo CD Application applied.
+   */
+  ManifestSet patchedBy(GitOpsDeployer deployer) {
+    return deployer
+        .inlinePatches()
+        .map(patches -> DeployerPatches.apply(patches, objects, kustomizeOutcome))
+        .map(result -> copyWith(result.objects(), result.outcome(), importedFiles))
+        .orElse(this);
   }
 
   /** Returns a copy that has the given objects instead of its own. */

@@ -1,7 +1,10 @@
 package io.github.kafkak3s.manifests.files;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.manifests.kustomize.DeployerPatches;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.KafkaMentions;
@@ -80,6 +83,10 @@ public final class SiblingBundles {
 
   private final AtomicInteger reads = new AtomicInteger();
   private List<GitOpsDeployer> deployers;
+
+  /** The directory of the bundle that defines each deployer. */
+  private final Map<K8sObject, String> deployerDirectories = new ConcurrentHashMap<>();
+
   private StrimziIndex strimziIndex;
   private List<K8sObject> strimziResources;
 
@@ -167,10 +174,70 @@ public final class SiblingBundles {
 
   /** Returns the bundle extended with related objects from other directories. */
   public ManifestSet withRelatedObjects(ManifestSet set) {
+    return withRelatedObjects(set, deployersOf(set));
+  }
+
+  private ManifestSet withRelatedObjects(ManifestSet set, List<GitOpsDeployer> ownDeployers) {
     if (all.isEmpty()) {
       return set;
     }
-    return withImportedObjects(set).withSiblings(this, strimziIndex().siblingsOf(set.directory()));
+    return withImportedObjects(set, ownDeployers)
+        .withSiblings(this, strimziIndex().siblingsOf(set.directory()));
+  }
+
+  /**
+   * Returns each form in which a bundle is deployed, with its related objects. Every Flux or Argo
+   * CD object whose patches affect the bundle has its own form, and the other objects share a form.
+   */
+  public List<ManifestSet> asDeployed(ManifestSet set) {
+    List<ManifestSet> forms = new ArrayList<>();
+    List<GitOpsDeployer> unpatched = new ArrayList<>();
+    for (GitOpsDeployer written : isEmpty() ? set.deployers() : deployersOf(set)) {
+      GitOpsDeployer deployer = patchedByParents(written);
+      ManifestSet patched = set.patchedBy(deployer);
+      if (Set.copyOf(patched.objects()).equals(Set.copyOf(set.objects()))
+          && patched.kustomizeOutcome().equals(set.kustomizeOutcome())) {
+        unpatched.add(deployer);
+      } else {
+        forms.add(withRelatedObjects(patched, List.of(deployer)));
+      }
+    }
+    if (forms.isEmpty() || !unpatched.isEmpty()) {
+      forms.add(0, withRelatedObjects(set, unpatched));
+    }
+    return forms;
+  }
+
+  /** Returns whether Flux or Argo CD may deploy a bundle in more than one form. */
+  public boolean mayHaveSeveralForms(ManifestSet set) {
+    return deployersOf(set).size() > 1;
+  }
+
+  /**
+   * Returns a deployer with the changes that it inherits from the deployers of its own directory.
+   */
+  private GitOpsDeployer patchedByParents(GitOpsDeployer child) {
+    List<K8sObject> objects = List.of(child.object());
+    for (GitOpsDeployer parent : deployers()) {
+      Optional<YamlMap.Entry> patches = parent.inlinePatches();
+      if (patches.isPresent()
+          && deploysDirectory(parent, deployerDirectories.get(child.object()))) {
+        objects = DeployerPatches.apply(patches.get(), objects, KustomizeOutcome.EMPTY)
+            .objects();
+      }
+    }
+    return objects.stream()
+        .flatMap(object -> GitOpsDeployer.findAllIn(object).stream())
+        .filter(patched ->
+            patched.path().equals(child.path()) && !patched.changes().equals(child.changes()))
+        .findFirst()
+        .orElse(child);
+  }
+
+  private List<GitOpsDeployer> deployersOf(ManifestSet set) {
+    return deployers().stream()
+        .filter(deployer -> deploysDirectory(deployer, set.directory()))
+        .toList();
   }
 
   private synchronized StrimziIndex strimziIndex() {
@@ -192,7 +259,8 @@ public final class SiblingBundles {
         .sorted(Comparator.comparingInt(
             source -> -commonPathLength(service.file(), source.directory())))
         .limit(MAX_IMPORTERS_SEARCHED)
-        .map(source -> withImportedObjects(source.parseAndCache()))
+        .map(ManifestSource::parseAndCache)
+        .map(set -> withImportedObjects(set, deployersOf(set)))
         .anyMatch(set -> set.findAt(service.location()).isPresent());
   }
 
@@ -214,10 +282,7 @@ public final class SiblingBundles {
     return strimziResources;
   }
 
-  private ManifestSet withImportedObjects(ManifestSet set) {
-    List<GitOpsDeployer> ownDeployers = deployers().stream()
-        .filter(deployer -> deploysDirectory(deployer, set.directory()))
-        .toList();
+  private ManifestSet withImportedObjects(ManifestSet set, List<GitOpsDeployer> ownDeployers) {
     Set<K8sObject> found = new LinkedHashSet<>(findObjectsForPods(set, ownDeployers));
     ownDeployers.forEach(deployer -> found.add(deployer.object()));
     found.removeIf(object -> set.texts().containsKey(object.file()));
@@ -318,12 +383,19 @@ public final class SiblingBundles {
   private synchronized List<GitOpsDeployer> deployers() {
     if (deployers == null) {
       deployers = all.stream()
-          .filter(source -> source.containsText("sourceRef") || source.containsText("repoURL"))
-          .flatMap(source -> objectsOf(source).stream())
-          .flatMap(object -> GitOpsDeployer.findAllIn(object).stream())
+          .filter(source -> GitOpsDeployer.KEYWORDS.stream().anyMatch(source::containsText))
+          .flatMap(source -> indexDeployers(source).stream())
           .toList();
     }
     return deployers;
+  }
+
+  private List<GitOpsDeployer> indexDeployers(ManifestSource source) {
+    List<GitOpsDeployer> found = objectsOf(source).stream()
+        .flatMap(object -> GitOpsDeployer.findAllIn(object).stream())
+        .toList();
+    found.forEach(deployer -> deployerDirectories.put(deployer.object(), source.directory()));
+    return found;
   }
 
   /**

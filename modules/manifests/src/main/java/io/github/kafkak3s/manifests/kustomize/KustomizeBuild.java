@@ -115,10 +115,11 @@ public final class KustomizeBuild {
     // unchanged.
     unlisted.removeIf(
         each -> includedPaths.contains(each.file()) && resources.add(new BuiltResource(each)));
-    return buildResult(resources, unlisted);
+    return buildResult(resources, unlisted, notes);
   }
 
-  private Result buildResult(List<BuiltResource> resources, List<K8sObject> unlisted) {
+  static Result buildResult(
+      List<BuiltResource> resources, List<K8sObject> unlisted, BuildDiagnostics notes) {
     resources.sort(
         Comparator.comparing(resource -> resource.object().beforeKustomize().location()));
     List<K8sObject> all = new ArrayList<>();

@@ -19,6 +19,23 @@ import java.util.stream.Stream;
  * @param overrides the settings that change the objects, by field name
  */
 public record GitOpsDeployer(K8sObject object, String path, Map<String, YamlMap.Entry> overrides) {
+  /** Every file with a deployer contains one of these words. */
+  public static final List<String> KEYWORDS = List.of("sourceRef", "repoURL");
+
+  private static final String PATCHES = "patches";
+
+  /** The Kustomize settings that can change more than the labels and annotations of an object. */
+  private static final Set<String> CHANGING_FIELDS = Set.of(
+      PATCHES,
+      "patchesStrategicMerge",
+      "patchesJson6902",
+      "components",
+      "images",
+      "replicas",
+      "namePrefix",
+      "nameSuffix",
+      "commonLabels");
+
   private static final Set<String> ARGO_CD_KINDS =
       Set.of("Application", "ApplicationSet", "AppProject");
 
@@ -156,6 +173,52 @@ public record GitOpsDeployer(K8sObject object, String path, Map<String, YamlMap.
         || !path.isEmpty()
             && !other.isEmpty()
             && (path.endsWith("/" + other) || other.endsWith("/" + path));
+  }
+
+  /**
+   * Returns the settings that change or omit objects, except for the namespace and Flux's
+   * variables.
+   */
+  public List<YamlMap.Entry> changes() {
+    List<YamlMap.Entry> changes = new ArrayList<>();
+    if (isFlux()) {
+      addSettings(object.node().at("spec"), CHANGING_FIELDS, changes);
+    }
+    for (YamlNode source : argoCdSources(object)) {
+      if (generatedPaths(object.node(), source).stream()
+          .map(GitOpsDeployer::normalizePath)
+          .anyMatch(path::equals)) {
+        addSettings(source.at("kustomize"), CHANGING_FIELDS, changes);
+        addSettings(source.at("directory"), Set.of("include", "exclude"), changes);
+        addSettings(source, Set.of("plugin"), changes);
+      }
+    }
+    addSettings(object.node().at("spec"), Set.of("templatePatch"), changes);
+    return changes;
+  }
+
+  private static void addSettings(
+      YamlNode parent, Set<String> names, List<YamlMap.Entry> settings) {
+    Stream.ofNullable(parent)
+        .flatMap(map -> map.entriesAt().stream())
+        .filter(entry -> names.contains(entry.name()))
+        .filter(entry ->
+            entry.value().scalarsAt().stream().anyMatch(value -> !value.textAt().isEmpty()))
+        .forEach(settings::add);
+  }
+
+  /**
+   * Returns the patches, if they can be evaluated because they are all inline, and have no
+   * placeholders.
+   */
+  public Optional<YamlMap.Entry> inlinePatches() {
+    return Optional.ofNullable(overrides.get(PATCHES)).filter(entry -> {
+      List<YamlNode> items = entry.value().itemsAt();
+      return !items.isEmpty()
+          && items.stream()
+              .map(item -> item.textAt("patch"))
+              .noneMatch(text -> text.isEmpty() || text.contains("${"));
+    });
   }
 
   /** Returns the setting that moves every object to one namespace, if any. */

@@ -63,6 +63,11 @@ public final class K8sObject {
     return written;
   }
 
+  /** Returns whether this plugin has generated the object. An extra manifest does not count. */
+  public boolean isGenerated() {
+    return "kafka-k3s".equals(labels().get("app.kubernetes.io/managed-by"));
+  }
+
   /** Returns the object's identity in the API server: group, kind, namespace and name. */
   public String id() {
     return String.join("/", group, kind, namespace, name);

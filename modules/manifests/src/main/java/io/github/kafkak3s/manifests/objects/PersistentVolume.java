@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.objects;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A PersistentVolume defined in a bundle. */
@@ -61,6 +62,22 @@ public record PersistentVolume(K8sObject object) {
         .allowedValues(NodeRequirements.HOSTNAME_LABEL)
         .filter(hosts -> hosts.size() == 1)
         .map(hosts -> hosts.iterator().next());
+  }
+
+  /**
+   * Returns whether the volume is network storage that a Kubernetes node with the given labels can
+   * attach.
+   */
+  public boolean canMoveTo(Map<String, String> nodeLabels) {
+    boolean isStrictLocal = object
+        .node()
+        .textAt("spec", "csi", "volumeAttributes", "dataLocality")
+        .equals("strict-local");
+    return hostPath().isEmpty()
+        && !isStrictLocal
+        && NodeRequirements.ofVolume(object)
+            .firstUnmet(label -> Optional.of(nodeLabels.getOrDefault(label, "")))
+            .isEmpty();
   }
 
   /** Returns the path of a {@code local} or {@code hostPath} volume, and otherwise empty. */

@@ -42,4 +42,16 @@ public final class CommittedFiles {
             .runForOutput("check-ignore", "--", file.getFileName().toString())
             .isPresent();
   }
+
+  /**
+   * Returns the YAML files of a working tree that contain any of some words, except for ignored
+   * files. The paths are relative.
+   */
+  public static List<String> findYamlContaining(Path root, List<String> words) {
+    return new Git(root)
+        .runForOutput(
+            "grep", "-lzE", "--untracked", String.join("|", words), "--", "*.yaml", "*.yml")
+        .map(names -> List.of(names.split("\0")))
+        .orElse(List.of());
+  }
 }

@@ -69,7 +69,7 @@ public final class BundleLinter {
    * Lints manifests that already exist on disk. Returns the lint settings to use for findings that
    * do not belong to a bundle.
    */
-  LintSettings lintExistingManifests(List<ManifestSource> sources) {
+  public LintSettings lintExistingManifests(List<ManifestSource> sources) {
     LintSettings settings = applyFailOnOverride(LintSettings.DEFAULT);
     SiblingBundles neighbours = new SiblingBundles(sources);
     OrderedParallel.mapInOrder(
@@ -77,10 +77,11 @@ public final class BundleLinter {
         MIN_BUNDLES_FOR_PARALLEL_LINT,
         source -> {
           Findings faults = new Findings();
-          ManifestSet set = neighbours.withRelatedObjects(source.readManifests(faults));
-          return lintBundle(set, LintContext.NONE, faults, Origin.HAND_WRITTEN, settings);
+          return neighbours.asDeployed(source.readManifests(faults)).stream()
+              .map(set -> lintBundle(set, LintContext.NONE, faults, Origin.HAND_WRITTEN, settings))
+              .toList();
         },
-        this::addBundleResult);
+        results -> results.forEach(this::addBundleResult));
     return settings;
   }
 

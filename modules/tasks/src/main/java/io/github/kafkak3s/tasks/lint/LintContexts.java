@@ -42,8 +42,6 @@ import java.util.Set;
 
 /** Derives the lint context, settings and source locations from kafka.yaml. */
 public final class LintContexts {
-  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
-  private static final String PLUGIN_NAME = "kafka-k3s";
 
   private LintContexts() {}
 
@@ -225,7 +223,7 @@ public final class LintContexts {
         return Optional.of(new Origin.Source(
             new SourceLocation(source, line, location.column(), location.pointer()), false));
       }
-      if (!PLUGIN_NAME.equals(object.labels().get(MANAGED_BY))) {
+      if (!object.isGenerated()) {
         return Optional.empty();
       }
       SourceMap.GeneratedValue written =

@@ -133,6 +133,7 @@ public final class LintStep {
     LintSettings settings = lint.lintCompiledManifests(
         project.fileName(), project.relativeOutputPath(), compilation, minIsr);
     lint.addNonBundleFindings(compilerFindings.sorted(), settings);
+    lint.addNonBundleFindings(DeployerNotices.find(project, compilation), settings);
     SourceLocation file = SourceLocation.ofFile(project.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {

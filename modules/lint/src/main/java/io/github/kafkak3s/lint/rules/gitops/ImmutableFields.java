@@ -18,6 +18,7 @@ public final class ImmutableFields implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     if (!reporter.bundle().context().isGenerated()
+        && !workload.object().isGenerated()
         && workload.object().hasKind("StatefulSet")
         && workload.object().node().at("spec") instanceof YamlMap spec) {
       List<SourceLocation> locations = spec.entries().stream()

@@ -24,7 +24,7 @@ public final class NoKustomization implements LintRule {
     if (location.isEmpty() && set.kustomizeOutcome().problems().isEmpty()) {
       return;
     }
-    if (set.kustomizations().isEmpty()) {
+    if (set.kustomizations().isEmpty() && set.kustomizeOutcome().problems().isEmpty()) {
       reporter
           .at(location.get(), "the directory has no kustomization.yaml")
           .impact(Impact.IN_PRODUCTION)
@@ -59,6 +59,12 @@ public final class NoKustomization implements LintRule {
   private static void report(KustomizeOutcome.Problem problem, Reporter reporter) {
     Reporter.FindingBuilder finding =
         reporter.at(problem.location(), problem.message()).help(problem.help()).failsSync();
+    ManifestModel bundle = reporter.bundle();
+    if (!bundle.nodes().isEmpty()
+        && bundle.set().importedFiles().containsKey(problem.location().file())) {
+      // A patch of Flux or Argo CD is not evaluated in the directory that defines it.
+      finding.affectsKafka();
+    }
     switch (problem.effect()) {
       case IGNORED -> finding.consequence("Kustomize silently ignores the entry");
       case NEEDS_FILE ->

@@ -24,7 +24,7 @@ public final class LiteralAddress implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    if (bundle.context().isGenerated()) {
+    if (bundle.hasGeneratedKafka()) {
       // Skip generated bundles. Their only IP addresses are the hosts of external listeners, for
       // which IP addresses are supported.
       return;

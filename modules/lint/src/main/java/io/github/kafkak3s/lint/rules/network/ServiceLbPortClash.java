@@ -57,6 +57,10 @@ public final class ServiceLbPortClash implements LintRule {
         Service other =
             first.putIfAbsent("%s/%s/%s".formatted(pool, protocol, port.port()), service);
         String user = protocol.equals("TCP") ? RESERVED_PORTS.get(port.port()) : null;
+        if (isCheckedWithKafkaYaml(service, bundle)
+            && (other == null || isCheckedWithKafkaYaml(other, bundle))) {
+          continue;
+        }
         if (other != null && !other.object().equals(service.object())) {
           Reporter.FindingBuilder report = reporter
               .at(
@@ -91,6 +95,13 @@ public final class ServiceLbPortClash implements LintRule {
         }
       }
     }
+  }
+
+  /** Returns whether a Service was generated for a load balancer that only its kafka.yaml names. */
+  private static boolean isCheckedWithKafkaYaml(Service service, ManifestModel bundle) {
+    return !isServiceLbConfirmed(bundle)
+        && service.object().isGenerated()
+        && !bundle.set().kustomizeOutcome().changedObjects().contains(service.object());
   }
 
   private static String protocol(YamlNode port) {

@@ -38,7 +38,7 @@ public final class SharedExternalAddress implements ClusterRule {
       }
     }
     // In a generated bundle, each broker has its own Service.
-    if (!isReported && !reporter.bundle().context().isGenerated()) {
+    if (!isReported && !reporter.bundle().hasGeneratedKafka()) {
       new SharedNodePortCheck(cluster, reporter).check();
     }
   }

@@ -108,7 +108,7 @@ public final class DanglingReference implements LintRule {
             || reference.purpose() == ObjectReference.ReferencePurpose.CLAIM
                 && isPvcCreatedByStatefulSet(bundle, workload.object().namespace(), reference)
             || bundle.context().findDeclaredSecret(reference.name()).isPresent()
-            || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
+            || isProvidedOutsideGit(workload, reference, bundle);
     boolean isSaidBefore = reference.purpose() == ObjectReference.ReferencePurpose.FILES
         && reference.key().isPresent();
     if (reference.kind().equals("Secret") && !isSaidBefore) {
@@ -315,5 +315,19 @@ public final class DanglingReference implements LintRule {
       case PEERS ->
         "the names of the pods do not resolve, and the brokers cannot connect to each other";
     };
+  }
+
+  /**
+   * Without kafka.yaml, the declared Secrets are unknown, so every Secret in a generated file is
+   * taken to be declared.
+   */
+  private static boolean isProvidedOutsideGit(
+      Workload workload, ObjectReference reference, ManifestModel bundle) {
+    if (bundle.context().isGenerated()) {
+      return isNamedInKafkaYaml(reference);
+    }
+    return workload.object().isGenerated()
+        && reference.location().file().equals(workload.object().file())
+        && (isNamedInKafkaYaml(reference) || reference.kind().equals("Secret"));
   }
 }

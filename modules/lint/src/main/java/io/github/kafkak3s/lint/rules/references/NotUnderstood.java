@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.references;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
+import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
@@ -10,6 +11,7 @@ import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.SopsDetector;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,6 +54,7 @@ public final class NotUnderstood implements LintRule {
       }
     }
     reported.addAll(reportUncheckedBrokers(bundle, reporter));
+    reportUnevaluatedDeployers(bundle, reporter);
     for (UnresolvedConstruct unknown : bundle.unresolvedConstructs()) {
       if (reported.add(unknown.location())) {
         reportUnresolved(unknown, reporter);
@@ -109,6 +113,33 @@ public final class NotUnderstood implements LintRule {
           .consequence(
               "lint does not check this Kafka cluster at all, because an operator creates its pods")
           .help("run the lint goal on the objects that the operator has created");
+    }
+  }
+
+  /** Reports the settings of Flux and Argo CD, other than inline patches, that may change Kafka. */
+  private static void reportUnevaluatedDeployers(ManifestModel bundle, Reporter reporter) {
+    if (bundle.nodes().isEmpty() && bundle.strimziClusters().isEmpty()) {
+      return;
+    }
+    for (GitOpsDeployer deployer : bundle.set().deployers()) {
+      for (YamlMap.Entry setting : deployer.changes()) {
+        if (!deployer.inlinePatches().equals(Optional.of(setting))) {
+          reporter
+              .at(
+                  deployer.object(),
+                  setting.keyLocation(),
+                  "Kafka is checked without the changes that %s makes with %s"
+                      .formatted(deployer.object().quotedName(), setting.name()))
+              .severity(Severity.WARNING)
+              .affectsKafka()
+              .consequence(
+                  "the manifests that are actually applied may have errors that lint does not see")
+              .help(
+                  bundle.hasGeneratedKafka()
+                      ? "make these changes in kafka.yaml instead, for example with spec.patches"
+                      : "move these changes to a kustomization.yaml, which lint evaluates");
+        }
+      }
     }
   }
 

@@ -14,7 +14,7 @@ public final class MinIsrFrozen implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     boolean isSetLater = bundle.hasCommandContaining("kafka-configs", ReplicaCounts.MIN_ISR);
-    if (bundle.context().isGenerated() || isSetLater) {
+    if (bundle.hasGeneratedKafka() || isSetLater) {
       return;
     }
     for (KafkaCluster cluster : bundle.clusters()) {

@@ -49,7 +49,7 @@ public final class PlaintextEverywhere implements ClusterRule {
     }
     SourceLocation location =
         node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionLocation();
-    if (access.isEmpty() && bundle.context().isGenerated()) {
+    if (access.isEmpty() && bundle.hasGeneratedKafka()) {
       // In a generated bundle without external access, disabling authentication is a legitimate
       // choice, so the severity is only INFO.
       reporter

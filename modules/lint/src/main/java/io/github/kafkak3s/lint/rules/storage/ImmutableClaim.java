@@ -9,7 +9,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 public final class ImmutableClaim implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
-    if (reporter.bundle().context().isGenerated()) {
+    if (reporter.bundle().context().isGenerated() || workload.object().isGenerated()) {
       return; // Skip generated bundles, because KK9501 reports actual changes to their
       // volumeClaimTemplates.
     }
