@@ -852,6 +852,39 @@ options: |
   Default configs for brokers in the cluster are:
     min.insync.replicas=1 sensitive=false synonyms={DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=1}
 ---
+state: OOMKilled exporter
+bundle: secured
+changes:
+  Pod/orders-exporter-7d4f9c-x2x4k:
+    kind: Pod
+    metadata: {name: orders-exporter-7d4f9c-x2x4k, ownerReferences: [{kind: ReplicaSet, name: orders-exporter-7d4f9c}]}
+    spec: {nodeName: node-1, containers: [{name: exporter, resources: {limits: {memory: 256Mi}}}]}
+    status:
+      conditions: [{type: Ready, status: "False"}]
+      containerStatuses: [{name: exporter, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]
+---
+state: OOMKilled provisioner
+bundle: secured
+changes:
+  Pod/orders-provision-7d4f9c-x2x4k:
+    kind: Pod
+    metadata: {name: orders-provision-7d4f9c-x2x4k, ownerReferences: [{kind: ReplicaSet, name: orders-provision-7d4f9c}]}
+    spec: {nodeName: node-1, containers: [{name: provision, resources: {limits: {memory: 256Mi}}}]}
+    status:
+      conditions: [{type: Ready, status: "False"}]
+      containerStatuses: [{name: provision, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}]
+---
+state: provisioner out of heap
+bundle: secured
+changes:
+  Pod/orders-provision-7d4f9c-x2x4k:
+    kind: Pod
+    metadata: {name: orders-provision-7d4f9c-x2x4k, ownerReferences: [{kind: ReplicaSet, name: orders-provision-7d4f9c}]}
+    spec: {nodeName: node-1, containers: [{name: provision, resources: {limits: {memory: 256Mi}}}]}
+    status:
+      conditions: [{type: Ready, status: "False"}]
+      containerStatuses: [{name: provision, restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 3, message: "Terminating due to java.lang.OutOfMemoryError: Java heap space"}}}]
+---
 state: OOMKilled provisioning pod
 bundle: provisioning-deployment
 changes:
@@ -3144,3 +3177,34 @@ state: agent that was turned off during a hold
 bundle: without-agent
 at: [kafka-2]
 format: {restartCount: 4, state: {terminated: {exitCode: 1, reason: Error, message: "The agent was holding kafka-2 back, because its start could erase records.\n"}}}
+---
+state: OOMKilled init container
+format: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 137, reason: OOMKilled}}}
+---
+state: node down, with a Longhorn volume
+changes:
+  Node/node-3: {metadata: {labels: {topology.topolvm.io/node: node-3}}, status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: "2026-12-20T18:20:00Z", message: Kubelet stopped posting node status.}]}}
+  Pod/kafka-2: {status: {conditions: [{type: Ready, status: "False"}]}}
+  PersistentVolume/pvc-3: {kind: PersistentVolume, metadata: {name: pvc-3}, spec: {csi: {driver: driver.longhorn.io}}}
+partitions: "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+---
+state: node down, with a strict-local Longhorn volume
+changes:
+  Node/node-3: {metadata: {labels: {topology.topolvm.io/node: node-3}}, status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: "2026-12-20T18:20:00Z", message: Kubelet stopped posting node status.}]}}
+  Pod/kafka-2: {status: {conditions: [{type: Ready, status: "False"}]}}
+  PersistentVolume/pvc-3: {kind: PersistentVolume, metadata: {name: pvc-3}, spec: {csi: {driver: driver.longhorn.io, volumeAttributes: {dataLocality: strict-local}}}}
+partitions: "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+---
+state: node down, with a CSI volume on its own disk
+changes:
+  Node/node-3: {metadata: {labels: {topology.topolvm.io/node: node-3}}, status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: "2026-12-20T18:20:00Z", message: Kubelet stopped posting node status.}]}}
+  Pod/kafka-2: {status: {conditions: [{type: Ready, status: "False"}]}}
+  PersistentVolume/pvc-3: {kind: PersistentVolume, metadata: {name: pvc-3}, spec: {csi: {driver: topolvm.io}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.topolvm.io/node, operator: In, values: [node-3]}]}]}}}}
+partitions: "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+---
+state: node down, with a hostPath volume
+changes:
+  Node/node-3: {metadata: {labels: {topology.topolvm.io/node: node-3}}, status: {conditions: [{type: Ready, status: Unknown, lastTransitionTime: "2026-12-20T18:20:00Z", message: Kubelet stopped posting node status.}]}}
+  Pod/kafka-2: {status: {conditions: [{type: Ready, status: "False"}]}}
+  PersistentVolume/pvc-3: {kind: PersistentVolume, metadata: {name: pvc-3}, spec: {hostPath: {path: /data}}}
+partitions: "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"

@@ -37,11 +37,7 @@ final class ConfigErrors {
       KnownError.of(
           "(Invalid|Too small) (maximum|initial) heap|Initial heap size set",
           (error, match) -> Problem.error(error.defaultCause())
-              .withHelp(error
-                  .advice()
-                  .correct(
-                      "the node pool's heap size and memory limit",
-                      "the heap size and the memory limit"))
+              .withHelp(error.heapHelp())
               .withRule("KK7010")
               .withQuotedValues(error.defaultCause())
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),

@@ -47,6 +47,20 @@ public record ErrorContext(
     return new Advice(context);
   }
 
+  Optional<HelperMemory> helperMemory() {
+    return HelperMemory.of(context, pod, container);
+  }
+
+  /** Returns how to change the heap of the container that has failed. */
+  String heapHelp() {
+    return helperMemory()
+        .map(HelperMemory::raiseHeap)
+        .orElseGet(() -> advice()
+            .correct(
+                "the node pool's heap size and memory limit",
+                "the heap size and the memory limit"));
+  }
+
   public String kubectl(String arguments) {
     return context.kubectlCommand(arguments);
   }

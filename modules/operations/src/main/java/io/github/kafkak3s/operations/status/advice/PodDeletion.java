@@ -110,6 +110,28 @@ public record PodDeletion(StatusContext context) {
         pods.stream().filter(pod -> pod.nodeName().isEmpty()).toList());
   }
 
+  /**
+   * Returns the steps that move the Kafka pods off a failed Kubernetes node, or empty unless they
+   * all keep their data.
+   */
+  public Optional<String> moveOffNodeAdvice(String node) {
+    List<PodState> pods = context.kafkaPods(pod -> pod.nodeName().equals(node));
+    if (pods.isEmpty() || !pods.stream().allMatch(this::canMoveWithVolumes)) {
+      return Optional.empty();
+    }
+    String taint = "kubectl taint node " + node + " node.kubernetes.io/out-of-service";
+    return Optional.of(Help.steps(List.of(
+        "make sure that " + node + " is powered off, because two writers corrupt a volume",
+        "release all pods and volumes of that node: " + taint + "=nodeshutdown:NoExecute",
+        "if the node returns, remove the taint: " + taint + "-")));
+  }
+
+  private boolean canMoveWithVolumes(PodState pod) {
+    return context.pvcsOf(pod).findAny().isPresent()
+        && context.pvcsOf(pod).allMatch(context.nodes()::canMoveVolume)
+        && !new DiskDeletion(context).losesDiskWithPod(pod);
+  }
+
   /** Returns the command that removes a Job's pod from a Kubernetes node that does not respond. */
   public String jobPodReleaseAdvice(PodState pod) {
     return "only if " + pod.nodeName()

@@ -21,10 +21,7 @@ final class StartupErrors {
                   "each segment needs a mapping, so also check for topics with a small segment.ms or segment.bytes")),
       KnownError.of(
           "OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$",
-          (error, match) -> Problem.error("Kafka ran out of heap memory")
-              .withHelp(
-                  "stop any application that leaks connections or keeps creating producers. Once Kafka runs, the status goal shows both",
-                  heapHelp(error))
+          (error, match) -> outOfHeap(error)
               .withRule("KK7010")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(
@@ -32,7 +29,7 @@ final class StartupErrors {
               + " allocate memory",
           (error, match) -> Problem.error(
                   "The JVM cannot allocate its heap, because the memory limit is too low")
-              .withHelp(heapHelp(error))
+              .withHelp(error.heapHelp())
               .withRule("KK7010")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(
@@ -116,10 +113,14 @@ final class StartupErrors {
 
   private StartupErrors() {}
 
-  private static String heapHelp(ErrorContext error) {
-    return error
-        .advice()
-        .correct(
-            "the node pool's heap size and memory limit", "the heap size and the memory limit");
+  private static Problem outOfHeap(ErrorContext error) {
+    if (error.helperMemory().isPresent()) {
+      return Problem.error("Container \"" + error.container() + "\" ran out of heap memory")
+          .withHelp(error.heapHelp());
+    }
+    return Problem.error("Kafka ran out of heap memory")
+        .withHelp(
+            "stop any application that leaks connections or keeps creating producers. Once Kafka runs, the status goal shows both",
+            error.heapHelp());
   }
 }

@@ -28,7 +28,6 @@ public record CommittedManifests(ManifestModel bundle) {
    */
   public static final String APPLY_EDIT_ADVICE = applyEditAdvice("");
 
-  private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String PROVISIONER_LABEL = "kafka-k3s/provision";
 
   /**
@@ -224,8 +223,7 @@ public record CommittedManifests(ManifestModel bundle) {
 
   /** Returns whether the manifests were generated from kafka.yaml. */
   public boolean isGenerated() {
-    return bundle.set().objects().stream()
-        .anyMatch(each -> "kafka-k3s".equals(each.labels().get(MANAGED_BY)));
+    return bundle.set().objects().stream().anyMatch(K8sObject::isGenerated);
   }
 
   /**

@@ -125,6 +125,14 @@ public record KubernetesNodes(LiveObjects objects) {
     return volumeOfPvc(claim).flatMap(PersistentVolume::hostPath);
   }
 
+  /** Returns whether a ready Kubernetes node is known to be able to attach the volume of a PVC. */
+  public boolean canMoveVolume(K8sObject claim) {
+    return volumeOfPvc(claim)
+        .filter(volume -> objects.ofKind("Node").stream()
+            .anyMatch(node -> !isDown(node.name()) && volume.canMoveTo(node.labels())))
+        .isPresent();
+  }
+
   /** Returns the volume that a PVC is bound to, or empty if there is none or it is unknown. */
   public Optional<PersistentVolume> volumeOfPvc(K8sObject claim) {
     return findVolume(claim.node().textAt("spec", "volumeName"));

@@ -4,6 +4,8 @@ import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
+import io.github.kafkak3s.operations.status.text.NameLists;
+import java.util.List;
 
 /** The messages about Kubernetes nodes. */
 final class NodeMessages {
@@ -94,6 +96,16 @@ final class NodeMessages {
                 + terminatingSuffix,
             "if a node is gone for good, follow docs/replace-a-disk.md")
         .withTraits(Trait.REPLACES_DISK);
+  }
+
+  static Problem nodeDownWithMovableVolumes(String node, String steps) {
+    return Problem.error(NameLists.nodesWithVerb(List.of(node), "is", "are") + " down")
+        .withEffect("cannot run until the node is back, or is marked as out of service")
+        .withHelp(
+            "keep the PVCs, because another Kubernetes node can attach their volumes",
+            "bring " + node
+                + " back online, or move its pods as follows. With pod anti-affinity, they need a spare node",
+            steps);
   }
 
   static Problem nodeNotReady(

@@ -5,6 +5,7 @@ import io.github.kafkak3s.manifests.ReservedVolume;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
 import io.github.kafkak3s.operations.status.advice.Advice;
 import io.github.kafkak3s.operations.status.advice.NodePressureErrors;
+import io.github.kafkak3s.operations.status.advice.PodDeletion;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.KubernetesNodes;
 import io.github.kafkak3s.operations.status.model.PodState;
@@ -36,6 +37,12 @@ public record NodeProblems(StatusContext context, KafkaState kafka) {
         problems.add(NodeMessages.silentK3s(node)
             .withPods(down.remove(node))
             .withEvidence(context.nodes().readyMessage(node)));
+      } else if (!context.nodes().isUnreadyButReporting(node)) {
+        new PodDeletion(context)
+            .moveOffNodeAdvice(node)
+            .ifPresent(steps -> problems.add(NodeMessages.nodeDownWithMovableVolumes(node, steps)
+                .withPods(down.remove(node))
+                .withEvidence(context.nodes().readyMessage(node))));
       }
     }
     if (!down.isEmpty()) {

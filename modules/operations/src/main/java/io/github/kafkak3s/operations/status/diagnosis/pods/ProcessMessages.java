@@ -61,8 +61,7 @@ public final class ProcessMessages {
 
   static Problem oomKilled(StatusContext context, String container, String available) {
     Advice advice = new Advice(context);
-    return Problem.error("Container \"" + container
-            + "\" was OOMKilled, because it used more memory than " + available)
+    return Problem.error(oomCause(container, available))
         .withHelp(
             "keep the heap at no more than about half of the memory limit",
             advice.correct(
@@ -70,6 +69,17 @@ public final class ProcessMessages {
         .withRule("KK7010")
         .withQuotedValues(container, available)
         .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
+  }
+
+  static Problem helperOomKilled(String container, String available, String help) {
+    return Problem.error(oomCause(container, available))
+        .withHelp(help)
+        .withQuotedValues(container, available);
+  }
+
+  private static String oomCause(String container, String available) {
+    return "Container \"" + container + "\" was OOMKilled, because it used more memory than "
+        + available;
   }
 
   static Problem killedByProbe(StatusContext context, String container, String probe) {

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Service;
 import io.github.kafkak3s.operations.status.advice.ErrorContext;
+import io.github.kafkak3s.operations.status.advice.HelperMemory;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
 import io.github.kafkak3s.operations.status.advice.ProbeErrors;
 import io.github.kafkak3s.operations.status.diagnosis.damage.DamageMessages;
@@ -16,6 +17,7 @@ import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
 import io.github.kafkak3s.operations.status.text.Lines;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Instant;
@@ -159,7 +161,15 @@ public record ProcessProblems(StatusContext context) {
     String limit = PodState.containerSpecField(
         pod.object(), container.name(), "resources", "limits", "memory");
     String available = limit.isEmpty() ? "the node has" : "its limit of " + limit;
-    return ProcessMessages.oomKilled(context, container.name(), available);
+    Optional<HelperMemory> helper = HelperMemory.of(context, pod, container.name());
+    if (helper.isEmpty()) {
+      return ProcessMessages.oomKilled(context, container.name(), available);
+    }
+    Problem problem = ProcessMessages.helperOomKilled(
+        container.name(), available, helper.get().raiseLimit());
+    return context.committed().isKafkaPod(pod.name())
+        ? problem.withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)
+        : problem;
   }
 
   private Optional<String> findKillingProbe(PodState pod, ContainerState container) {
