@@ -62,7 +62,7 @@ jobs:
       - run: tools/matrix/run
 
   quarkus:
-    name: Quarkus
+    name: Quarkus and Spring
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -74,7 +74,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp verify -pl kafka-k3s-maven-plugin -am -DskipTests -Dinvoker.skip=false -Dinvoker.test=quarkus
+      - run: mvn -B -ntp verify -pl kafka-k3s-maven-plugin -am -DskipTests -Dinvoker.skip=false -Dinvoker.test=quarkus,spring-dead-letters
 
   wine:
     name: Goals on a Windows JDK under Wine

@@ -178,4 +178,14 @@ public record TestFile(String name, YamlMap spec, KafkaFile cluster) {
     }
     return map.withEntries(entries);
   }
+
+  /**
+   * Returns whether tests may connect as a user of kafka.yaml, because this file extends that user
+   * or declares no other user.
+   */
+  public boolean mayShareUser(String user) {
+    return spec.at(USERS, user) != null
+        || spec.entriesAt(USERS).stream()
+            .allMatch(entry -> findProductionUser(entry.name()).isPresent());
+  }
 }

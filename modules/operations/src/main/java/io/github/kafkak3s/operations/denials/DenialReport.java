@@ -143,12 +143,32 @@ public final class DenialReport {
     if (!isTopicCreation(request) || hasRandomTopicName(request)) {
       grant(request, pattern);
     } else if (!isCreatedAutomatically(request.name())
+        && !(isUndeclared && checksForTopic(request))
         && (!isUndeclared || activity.createdTopics().containsKey(request.name()))) {
       help(
           request,
           "the provisioner creates declared topics, so remove the code that creates them, and omit the ACLs with \"create\". Only code that ignores TopicExistsException needs those ACLs. Code that first checks for the topic, such as a NewTopic bean, does not");
       grantAcl(request, pattern);
     }
+  }
+
+  /**
+   * An admin client that describes a topic, as for a NewTopic bean, does not create it once it is
+   * declared.
+   */
+  private boolean checksForTopic(DeniedRequest creation) {
+    return requestsAbout(creation.name())
+        .anyMatch(request -> request.user().equals(creation.user())
+            && request.api().equals("DescribeTopicPartitions"));
+  }
+
+  /**
+   * Returns whether a request certainly comes from an application, because tests have their own
+   * user.
+   */
+  private boolean isFromApplication(DeniedRequest request) {
+    return tests.findProductionUser(request.user()).isPresent()
+        && !tests.mayShareUser(request.user());
   }
 
   private void grantInternalTopics(DeniedRequest request) {
@@ -207,6 +227,9 @@ public final class DenialReport {
     }
     if (tests.findProductionUser(request.user()).isPresent()) {
       edits.declareTopic(Optional.of(request.user()), topic, settings);
+    }
+    if (requestsAbout(topic).anyMatch(this::isFromApplication)) {
+      return;
     }
     // A test that creates the topic as the super user would fail if the topic already existed.
     if (isCreationDenied || settings.isEmpty()) {
@@ -345,13 +368,20 @@ public final class DenialReport {
   }
 
   private void addToList(DeniedRequest request, String field, Object item, Acl acl) {
-    edits.grantToTests(request.user(), field, item);
     boolean isTestTopic =
         request.isAboutTopic() && tests.spec().at("topics", request.name()) != null;
     if (tests.findProductionUser(request.user()).isEmpty()
         || isTestTopic
         || hasRandomTopicName(request)) {
+      edits.grantToTests(request.user(), field, item);
       return;
+    }
+    if (!isFromApplication(request)) {
+      edits.grantToTests(request.user(), field, item);
+      help(
+          request,
+          "tests may share this user, so its items appear for both files. To separate them, connect the tests' own clients as a user that only %s declares, and grant this user nothing there"
+              .formatted(tests.name()));
     }
     Optional<String> streamsId = streams
         .suggestId(request.user())

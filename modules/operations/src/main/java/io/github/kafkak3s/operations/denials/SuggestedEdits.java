@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Collects additions as one YAML fragment per file. Each addition is offered for kafka.yaml or a
+ * Collects additions as one YAML fragment per file. An addition can be offered for kafka.yaml or a
  * team file, and for the file for tests.
  */
 final class SuggestedEdits {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.denials;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,8 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.kafka.DeniedRequest;
 import io.github.kafkak3s.manifests.bundle.Bundle;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +57,8 @@ class DenialReportTest {
   @TempDir
   Path directory;
 
+  private String testFile = "spec: {users: {shop: {groups: [probe]}}}";
+
   @BeforeEach
   void writeSources() throws IOException {
     Files.writeString(directory.resolve("kafka.yaml"), KAFKA_YAML);
@@ -81,11 +87,13 @@ class DenialReportTest {
     return new DenialReport(
             TestFile.parse(
                     "kafka-test.yaml",
-                    "spec: {users: {shop: {groups: [probe]}}}",
+                    testFile,
                     compilation.files().get(bundle.directory()),
                     findings)
                 .orElseThrow(),
-            BundleFiles.of(bundle).desiredState(),
+            StateFile.parse(BundleFiles.of(bundle).desiredState().lines().stream()
+                .map(StateLine::text)
+                .collect(Collectors.joining("\n", "", "\nuser test"))),
             activity,
             isPermissive)
         .format(name -> name);
@@ -328,5 +336,47 @@ class DenialReportTest {
     assertContains(
         "{operations: [create, read, write, delete], resource: topic, name: tally-*}", report);
     assertFalse(report.contains("streams:"), report);
+  }
+
+  @Test
+  void offersEachItemForOneFileIfTestsHaveTheirOwnUser() {
+    testFile = "spec: {users: {test: {}}}";
+    Set<DeniedRequest> requests = Set.of(
+        denied("shop DESCRIBE Topic failed DescribeTopicPartitions"),
+        denied("shop CREATE Topic failed CreateTopics"),
+        denied("shop WRITE Topic failed Produce"),
+        denied("test READ Topic failed Fetch"),
+        denied("test WRITE Topic scratch Produce"));
+    String report = report(
+        new ClientActivity(
+            requests, Set.of(), Map.of("failed", new ClientActivity.TopicSettings(2, Map.of()))),
+        true);
+    assertEquals("""
+        # kafka.yaml
+        spec:
+          topics:
+            failed: {partitions: 2}
+          users:
+            shop:
+              writes: [placed, failed]
+
+        For the items that only tests need, merge these lines into the following file. It applies only to local brokers.
+
+        # kafka-test.yaml
+        spec:
+          users:
+            test:
+              reads: [failed]
+              writes: [scratch]
+          topics:
+            scratch: {}
+        """, report.substring(report.indexOf("# kafka.yaml")));
+  }
+
+  @Test
+  void explainsHowToSeparateItemsOfSharedUser() {
+    assertContains(
+        "a user that only kafka-test.yaml declares",
+        report(denied("shop READ Topic placed Fetch")));
   }
 }
