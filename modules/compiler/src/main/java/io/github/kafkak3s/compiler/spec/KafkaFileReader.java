@@ -262,6 +262,7 @@ public final class KafkaFileReader {
           "move \"include\" to the top level. A team file has its own overrides for environments");
     }
     warnAboutNamesWithoutValue(inherited, patch, findings);
+    MisnamedPools.report(base, patch, findings);
     YamlMap merged = dropInheritedClusterId(base, patch, MergePatch.apply(base, patch));
     if (findings.errorCount() > before
         || !hasSupportedApiVersionAndKind(merged, findings)
