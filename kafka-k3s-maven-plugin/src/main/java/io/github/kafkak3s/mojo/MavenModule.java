@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.model.Plugin;
@@ -56,6 +57,23 @@ record MavenModule(TaskLog log, MavenSession session, MavenProject project, Mojo
         .getRequest()
         .getData()
         .computeIfAbsent(PROPERTY_PREFIX + "filesByCluster", key -> new HashMap<>());
+  }
+
+  // The cast is safe, because only this method uses the key.
+  @SuppressWarnings("unchecked")
+  @Override
+  public Map<Path, Boolean> rewrittenOutputs() {
+    synchronized (buildLock()) {
+      return (Map<Path, Boolean>) session
+          .getRequest()
+          .getData()
+          .computeIfAbsent(PROPERTY_PREFIX + "rewrittenOutputs", key -> new ConcurrentHashMap<>());
+    }
+  }
+
+  @Override
+  public boolean generatesInPhase(Path outputDirectory) {
+    return pom().generatesInPhase(outputDirectory);
   }
 
   @Override

@@ -193,6 +193,14 @@ record PomConfiguration(MavenProject project, String pluginKey) {
         .toList();
   }
 
+  /** Returns whether an execution with a phase writes manifests to a directory. */
+  boolean generatesInPhase(Path outputDirectory) {
+    return plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
+        .filter(each -> each.getGoals().contains("generate") || each.getGoals().contains("upgrade"))
+        .filter(each -> each.getPhase() != null && !List.of("", "none").contains(each.getPhase()))
+        .anyMatch(each -> outputDirectoryOf(each.getId()).equals(outputDirectory));
+  }
+
   Path outputDirectoryOf(String executionId) {
     return resolvePathParameter(executionId, "outputDirectory", Project.DEFAULT_OUTPUT_DIRECTORY);
   }

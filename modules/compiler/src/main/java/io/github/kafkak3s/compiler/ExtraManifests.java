@@ -6,6 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.InputRules.WRONG_TYPE;
 import io.github.kafkak3s.compiler.render.RenderedObject;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
+import io.github.kafkak3s.compiler.spec.PathPattern;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -159,7 +160,7 @@ final class ExtraManifests {
     }
     try {
       PathMatcher matcher = portableMatcher(text);
-      collectMatchingFiles(literalPrefix(segments), matcher, found);
+      collectMatchingFiles(PathPattern.literalPrefix(directory, segments), matcher, found);
     } catch (IOException e) {
       findings.add(
           PATCH_FAILED,
@@ -194,7 +195,7 @@ final class ExtraManifests {
    * Returns a case-sensitive matcher. The default file system ignores case on Windows, whereas the
    * JDK's own file system has the same rules on every platform.
    */
-  private PathMatcher portableMatcher(String glob) {
+  PathMatcher portableMatcher(String glob) {
     FileSystem portable = FileSystems.getFileSystem(URI.create("jrt:/"));
     PathMatcher matcher = portable.getPathMatcher("glob:" + glob);
     return file -> matcher.matches(portable.getPath(relativeName(file)));
@@ -203,17 +204,6 @@ final class ExtraManifests {
   /** Returns a file's name as patterns see it. Unlike paths, names sort alike on every platform. */
   private String relativeName(Path file) {
     return directory.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
-  }
-
-  private Path literalPrefix(List<String> segments) {
-    Path prefix = directory;
-    for (String segment : segments.subList(0, segments.size() - 1)) {
-      if (segment.matches(".*[*?\\[{].*")) {
-        break;
-      }
-      prefix = prefix.resolve(segment);
-    }
-    return prefix;
   }
 
   private void collectMatchingFiles(Path start, PathMatcher matcher, SortedSet<Path> found)

@@ -49,6 +49,18 @@ public interface BuildModule {
   Map<List<String>, List<Path>> filesByCluster();
 
   /**
+   * Returns the output directories whose files this build has changed so far. The value is true if
+   * only goals on the command line have changed them. All modules share the map, which is
+   * thread-safe.
+   */
+  Map<Path, Boolean> rewrittenOutputs();
+
+  /**
+   * Returns whether the build file binds a goal that writes manifests in a directory to a phase.
+   */
+  boolean generatesInPhase(Path outputDirectory);
+
+  /**
    * Returns true only for the first call with this key, across all goals and modules of the build.
    */
   boolean isFirstInBuild(String key);

@@ -18,7 +18,7 @@ public record IgnoredFiles(Project project) {
   /** Checks the manifests, the image list and the public CA certificates. */
   public void warn(Compilation compilation) {
     Path output = project.outputDirectory();
-    if (output.startsWith(project.module().buildDirectory().getParent())) {
+    if (new OutputDirectory(project).isBuildOutput()) {
       return;
     }
     Set<String> generated = new HashSet<>(Set.of(GeneratedOutput.IMAGE_LIST_FILE));

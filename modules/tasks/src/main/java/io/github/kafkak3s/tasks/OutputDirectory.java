@@ -20,6 +20,13 @@ public record OutputDirectory(Project project) {
         bundle, project.relativeOutputPath() + "/" + bundle.directory(), new Findings());
   }
 
+  /** Returns whether the directory is in the build directory, whose files are never committed. */
+  public boolean isBuildOutput() {
+    return project
+        .outputDirectory()
+        .startsWith(project.module().buildDirectory().getParent());
+  }
+
   public BundleStore store() {
     return new BundleStore(project.outputDirectory(), project.relativeOutputPath());
   }

@@ -30,6 +30,20 @@ public final class MarkdownPlan {
     return markdown.text.toString();
   }
 
+  /**
+   * Returns the paragraph that vouches for verified files, or an empty string if the plan changes
+   * no program.
+   */
+  public static String formatVerification(PlanReport report, String pluginVersion) {
+    if (report.plans().stream()
+        .flatMap(plan -> plan.changes().stream())
+        .noneMatch(change -> change.subject() == Change.Subject.PROGRAM)) {
+      return "";
+    }
+    return "`check` has verified all generated files against version %s of the plugin, including the jars that the diff hides.\n"
+        .formatted(code(pluginVersion));
+  }
+
   private void addReport() {
     addParagraph("## Plan for " + code(report.source()));
     report.failure().ifPresent(message -> {

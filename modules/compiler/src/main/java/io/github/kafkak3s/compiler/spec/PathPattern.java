@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * Expands a glob pattern one path segment at a time, as a shell does. Wildcards skip hidden files,
  * and {@code **} also skips build output and symbolic links.
  */
-final class PathPattern {
+public final class PathPattern {
   private static final Set<String> BUILD_DIRECTORIES = Set.of("target", "node_modules");
 
   private PathPattern() {}
@@ -49,7 +49,7 @@ final class PathPattern {
       throws IOException {
     if (segment.equals("**")) {
       addDirectoryTree(directory, matches);
-    } else if (segment.matches(".*[*?\\[{].*")) {
+    } else if (hasWildcard(segment)) {
       matches.addAll(list(directory, segment));
     } else if (Files.exists(directory.resolve(segment), LinkOption.NOFOLLOW_LINKS)) {
       matches.add(directory.resolve(segment).normalize());
@@ -74,20 +74,71 @@ final class PathPattern {
   }
 
   private static List<Path> list(Path directory, String glob) throws IOException {
+    List<Path> children = new ArrayList<>();
+    try (DirectoryStream<Path> entries =
+        Files.newDirectoryStream(directory, nameMatcher(directory, glob)::matches)) {
+      entries.forEach(children::add);
+    }
+    return children;
+  }
+
+  private static PathMatcher nameMatcher(Path directory, String glob) {
     // Ignore case everywhere, because Java does so on Windows, and every checkout must get the same
     // files.
     PathMatcher matcher =
         directory.getFileSystem().getPathMatcher("glob:" + glob.toLowerCase(Locale.ROOT));
-    List<Path> children = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-      for (Path entry : entries) {
-        String name = entry.getFileName().toString().toLowerCase(Locale.ROOT);
-        boolean isHidden = name.startsWith(".") && !glob.startsWith(".");
-        if (!isHidden && matcher.matches(isAscii(name) ? Path.of(name) : entry.getFileName())) {
-          children.add(entry);
-        }
+    return entry -> {
+      String name = entry.getFileName().toString().toLowerCase(Locale.ROOT);
+      boolean isHidden = name.startsWith(".") && !glob.startsWith(".");
+      return !isHidden && matcher.matches(isAscii(name) ? Path.of(name) : entry.getFileName());
+    };
+  }
+
+  private static boolean hasWildcard(String segment) {
+    return segment.matches(".*[*?\\[{].*");
+  }
+
+  /** Returns the directory that the leading segments without wildcards name. */
+  public static Path literalPrefix(Path directory, List<String> segments) {
+    Path prefix = directory;
+    for (String segment : segments.subList(0, segments.size() - 1)) {
+      if (hasWildcard(segment)) {
+        break;
       }
+      prefix = prefix.resolve(segment);
     }
-    return children;
+    return prefix;
+  }
+
+  /**
+   * Returns whether a pattern would match a file, or search a directory, that need not exist.
+   *
+   * @throws IllegalArgumentException if the pattern is malformed
+   */
+  public static boolean reaches(
+      Path start, List<String> segments, Path target, boolean isDirectory) {
+    if (start.equals(target)) {
+      return segments.isEmpty() != isDirectory;
+    }
+    if (segments.isEmpty()) {
+      return false;
+    }
+    String segment = segments.get(0);
+    List<String> rest = segments.subList(1, segments.size());
+    if (!hasWildcard(segment)) {
+      return reaches(start.resolve(segment).normalize(), rest, target, isDirectory);
+    }
+    if (!target.startsWith(start)) {
+      return false;
+    }
+    Path child = start.resolve(target.getName(start.getNameCount()));
+    boolean matchesChild = nameMatcher(start, segment).matches(child);
+    if (!segment.equals("**")) {
+      return matchesChild && reaches(child, rest, target, isDirectory);
+    }
+    boolean descends =
+        matchesChild && !BUILD_DIRECTORIES.contains(child.getFileName().toString());
+    return reaches(start, rest, target, isDirectory)
+        || (descends && reaches(child, segments, target, isDirectory));
   }
 }

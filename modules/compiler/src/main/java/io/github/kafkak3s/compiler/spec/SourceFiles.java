@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import java.nio.file.Path;
@@ -58,10 +59,16 @@ public record SourceFiles(
   public List<Path> paths() {
     Findings ignored = new Findings();
     List<Path> paths = new ArrayList<>(List.of(kafkaYaml));
-    read(kafkaYaml, ignored)
-        .flatMap(text -> YamlReader.readSingleDocument("", text, YamlLimits.KAFKA_YAML, ignored))
+    readTree()
         .ifPresent(
             root -> paths.addAll(IncludeResolver.resolve(this, root, ignored).keySet()));
     return paths;
+  }
+
+  /** Returns the YAML of kafka.yaml without validating it, or empty if it cannot be parsed. */
+  public Optional<YamlNode> readTree() {
+    Findings ignored = new Findings();
+    return read(kafkaYaml, ignored)
+        .flatMap(text -> YamlReader.readSingleDocument("", text, YamlLimits.KAFKA_YAML, ignored));
   }
 }

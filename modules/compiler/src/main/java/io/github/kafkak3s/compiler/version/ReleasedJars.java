@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Recognizes the jars of released plugin versions by the digests in {@code released-jars.txt}. A
@@ -80,5 +81,16 @@ public final class ReleasedJars {
         .filter(release -> jar.sha256().equals(DIGESTS.get(release).get(jar.fileName())))
         .map(Release::version)
         .findFirst();
+  }
+
+  /**
+   * Returns whether a jar is named like a part of a program, but is neither released nor the
+   * plugin's own.
+   */
+  public static boolean isUnknown(Jar jar) {
+    return Stream.of(BundledProgram.values())
+        .filter(
+            program -> jar.fileName().matches(program.packageName() + "(-[0-9]+-[0-9a-f]+)?\\.jar"))
+        .anyMatch(program -> versionOf(program, jar).isEmpty());
   }
 }

@@ -184,4 +184,12 @@ public record BaseCommit(Map<String, String> environment) {
     Matcher field = Pattern.compile("\"" + name + "\"\\s*:\\s*\"([^\"\\\\]*)\"").matcher(json);
     return field.find() ? Optional.of(field.group(1)) : Optional.empty();
   }
+
+  /** Returns whether the build decides if a pull request may be merged. */
+  public boolean isPullRequest() {
+    return firstEnvironmentValue(BASE_COMMIT_VARIABLES).isPresent()
+        || firstEnvironmentValue(TARGET_BRANCH_VARIABLES).isPresent()
+        || hasValue("GITHUB_EVENT_NAME", "merge_group")
+        || hasValue("DRONE_BUILD_EVENT", "pull_request");
+  }
 }

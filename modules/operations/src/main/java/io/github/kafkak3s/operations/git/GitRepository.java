@@ -141,6 +141,29 @@ public final class GitRepository {
         .toList();
   }
 
+  /**
+   * Returns the new, changed and deleted files below a directory, except for ignored files. All
+   * paths are relative to the root.
+   */
+  public List<String> listUncommitted(String directory) throws GitException {
+    String status = git.run(
+        "--literal-pathspecs",
+        "-c",
+        "core.fileMode=false",
+        "status",
+        "--porcelain",
+        "-z",
+        "--no-renames",
+        "--untracked-files=all",
+        "--",
+        "./" + directory);
+    // Each entry is two status letters, a space, and the path.
+    return Stream.of(status.split("\0"))
+        .filter(entry -> !entry.isEmpty())
+        .map(entry -> entry.substring(3))
+        .toList();
+  }
+
   /** Returns whether {@code git add} would skip a file. The file need not exist. */
   public boolean ignores(String path) {
     return git.runForOutput("check-ignore", "--", path).isPresent();

@@ -27,8 +27,11 @@ public record CheckTask(String base, boolean isComparisonRequired, Map<String, S
     CompileStep step = new CompileStep(project);
     PlanStep plan = new PlanStep(project);
     try {
+      IncompleteCheckout checkout = IncompleteCheckout.of(project);
+      checkout.requireSources();
       Optional<Compilation> compilation = plan.compile(step, "check");
       if (compilation.isPresent()) {
+        checkout.requireOutputAndSubmodules(compilation.get(), step.committed());
         check(project, compilation.get(), plan);
         plan.writeFiles();
       }
@@ -47,14 +50,19 @@ public record CheckTask(String base, boolean isComparisonRequired, Map<String, S
     if (deployment instanceof Deployment.Unknown unknown) {
       plan.skip(unknown);
     }
-    if (!comparison.isUpToDate()) {
+    Optional<String> uncommitted = comparison.isUpToDate()
+        ? new UncommittedOutput(project).check(compilation, reader.ci())
+        : Optional.empty();
+    if (!comparison.isUpToDate() || uncommitted.isPresent()) {
       // Reviewers still get the plan of kafka.yaml, but the outdated files are the error to fix
       // first.
       if (deployment instanceof DeployedBundles deployed) {
         plan.compareAndPrint(deployed, compilation, Set.of(), new Findings());
       }
-      throw new TaskFailureException(new DriftReport(project).print(compilation, comparison));
+      throw new TaskFailureException(
+          uncommitted.orElseGet(() -> new DriftReport(project).print(compilation, comparison)));
     }
+    plan.markVerified();
     project
         .log()
         .info(

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -44,19 +45,39 @@ record DriftReport(Project project) {
     if (drift.size() > MAX_LISTED_FILES) {
       project.log().error("… and " + (drift.size() - MAX_LISTED_FILES) + " more");
     }
-    new OutputDirectory(project)
-        .store()
-        .diff(comparison, MAX_DIFF_LINES)
-        .forEach(project.log()::error);
+    Optional<ComparedFile> unknownJar =
+        drift.stream().filter(EditedManifests::hasUnknownJar).findFirst();
+    if (unknownJar.isPresent()) {
+      printDiff(comparison);
+      return driftSummary(drift, describeUnknownJar(unknownJar.get()));
+    }
     if (new SourceHistory(project).onlySourcesHaveChanged(compilation)) {
       String cause = "%s or a file that it includes has changed since the manifests were generated"
           .formatted(project.kafkaYamlDisplayPath());
       return driftSummary(drift, cause);
     }
+    printDiff(comparison);
     List<String> fields = EditedManifests.findEditedFields(
         project.relativeOutputPath(), project.paths().modulePrefix(), compilation, drift);
     return driftSummary(drift, countByState(drift))
         + (fields.isEmpty() ? "" : editedFieldsHint(fields));
+  }
+
+  private void printDiff(OutputComparison comparison) {
+    new OutputDirectory(project)
+        .store()
+        .diff(comparison, MAX_DIFF_LINES)
+        .forEach(project.log()::error);
+  }
+
+  private String describeUnknownJar(ComparedFile file) {
+    return String.join(
+        "\n",
+        "the jar in %s is neither from this build of the plugin (%s) nor from an earlier release."
+            .formatted(
+                project.paths().displayPath(file.path()), project.module().pluginVersion()),
+        "The jar may come from another build of the plugin, or it was modified. Only the jars of releases are kept across builds.",
+        "To keep the jar, use the build that generated it. The following command replaces the jar, so read its plan for restarts.");
   }
 
   /**

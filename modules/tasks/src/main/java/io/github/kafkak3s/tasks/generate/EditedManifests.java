@@ -2,6 +2,8 @@ package io.github.kafkak3s.tasks.generate;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.SourceMap;
+import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.ReleasedJars;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
@@ -60,10 +62,7 @@ final class EditedManifests {
   private static void forEachEditLocation(
       ComparedFile item, SourceMap origins, Consumer<SourceLocation> locationConsumer) {
     Findings faults = new Findings();
-    Optional<YamlNode> committed = YamlSource.read(
-            item.path(), item.name(), YamlLimits.MANIFESTS, faults)
-        .flatMap(
-            text -> YamlReader.readSingleDocument(item.name(), text, YamlLimits.MANIFESTS, faults));
+    Optional<YamlNode> committed = readCommitted(item);
     Optional<YamlNode> compiled = YamlReader.readSingleDocument(
         item.name(), item.compiledText(), YamlLimits.MANIFESTS, faults);
     if (compiled.isPresent() && committed.isPresent()) {
@@ -75,6 +74,23 @@ final class EditedManifests {
           (pointer, text) -> locationConsumer.accept(
               origins.locate("", "", new SourceMap.GeneratedValue(kind, name, pointer, text))));
     }
+  }
+
+  /** Returns whether a generated file has a jar that is neither released nor the plugin's own. */
+  static boolean hasUnknownJar(ComparedFile item) {
+    return (item.state() == FileState.EDITED || item.state() == FileState.STALE)
+        && readCommitted(item).stream()
+            .flatMap(object -> object.entriesAt("binaryData").stream())
+            .flatMap(
+                entry -> BundledProgram.Jar.decode(entry.name(), entry.value().textAt()).stream())
+            .anyMatch(ReleasedJars::isUnknown);
+  }
+
+  private static Optional<YamlNode> readCommitted(ComparedFile item) {
+    Findings ignored = new Findings();
+    return YamlSource.read(item.path(), item.name(), YamlLimits.MANIFESTS, ignored)
+        .flatMap(text ->
+            YamlReader.readSingleDocument(item.name(), text, YamlLimits.MANIFESTS, ignored));
   }
 
   private static String formatLocation(String prefix, SourceLocation location) {

@@ -33,8 +33,11 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
         .compileStep(CompileOptions.GENERATE.confirming(deletions.confirmations()));
     PlanStep plan = new PlanStep(project);
     try {
+      IncompleteCheckout checkout = IncompleteCheckout.of(project);
+      checkout.requireSources();
       Optional<Compilation> compilation = plan.compile(step, "generate");
       if (compilation.isPresent()) {
+        checkout.requireOutputAndSubmodules(compilation.get(), step.committed());
         deletions.requireEffect(step, compilation.get());
         updateManifests(step, compilation.get(), accepted, plan);
         plan.writeFiles();
@@ -69,6 +72,7 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
     Findings findings = new Findings();
     Optional<WriteResult> result = output.store().write(comparison, findings);
     output.failOnErrors(findings);
+    new UncommittedOutput(output.project()).recordWrite(result.orElseThrow());
     printer.printWriteSummary(comparison, result.orElseThrow());
   }
 }

@@ -34,6 +34,7 @@ final class PlanStep {
 
   private final Project project;
   private PlanReport report;
+  private boolean isVerified;
 
   PlanStep(Project project) {
     this.project = project;
@@ -54,6 +55,11 @@ final class PlanStep {
     }
     new Console(project.module()).failOnErrors(project.fileName(), findings);
     return compilation;
+  }
+
+  /** Records that the files in the output directory equal the compiled files. */
+  void markVerified() {
+    isVerified = true;
   }
 
   /** Keeps the reason why there is no plan for the plan files. */
@@ -150,7 +156,11 @@ final class PlanStep {
   void writeFiles() {
     Path directory = project.module().executionDirectory();
     try {
-      TextFiles.write(directory.resolve(MARKDOWN_FILE), MarkdownPlan.format(report), "");
+      String verification = isVerified
+          ? MarkdownPlan.formatVerification(report, project.module().pluginVersion())
+          : "";
+      TextFiles.write(
+          directory.resolve(MARKDOWN_FILE), MarkdownPlan.format(report) + verification, "");
       TextFiles.write(directory.resolve(JSON_FILE), JsonPlan.format(report), "");
     } catch (TaskExecutionException e) {
       project.log().warn(e.getMessage());

@@ -48,6 +48,7 @@ public record InitTask(
       boolean newSchema = !KafkaYaml.exists(schema);
       if (newSchema) {
         createFileAtomically(schema, KafkaYamlSchema.generateJson());
+        SchemaAttributes.writeBeside(schema, module);
       }
       // Write kafka.yaml last, so that its presence means init completed.
       createFileAtomically(target, text);
