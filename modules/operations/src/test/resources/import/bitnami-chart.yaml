@@ -24,6 +24,9 @@ spec:
   nodePools:
     controller: {replicas: 3, storage: {size: 8Gi}}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true

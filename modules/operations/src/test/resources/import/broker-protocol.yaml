@@ -22,6 +22,9 @@ spec:
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   # The Kafka settings are incomplete, because the manifests do not contain Secret broker-login (the
   # variable KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it to the manifests
   # and run init again, or write the settings under config. To export objects, use kubectl get -o

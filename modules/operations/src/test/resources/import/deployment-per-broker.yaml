@@ -22,6 +22,9 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 5Gi}}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   # Left out: EXTERNAL with expose: {type: NodePort, host: 10.0.0.11, port: 30089} (KK8001: external
   # clients without authentication)
   # The new cluster has no Service for kafka-1:29092, kafka-1:9092, kafka-2:29092, kafka-2:9092,

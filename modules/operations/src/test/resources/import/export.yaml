@@ -19,6 +19,9 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     bus: {replicas: 1, storage: {size: 9Gi}}
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true

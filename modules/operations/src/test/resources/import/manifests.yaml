@@ -22,6 +22,9 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   config:
     num.partitions: 3
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the

@@ -33,6 +33,9 @@ spec:
       # comes with the class local-path.
       storage: {size: 5Gi, class: longhorn}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}
   # The manifests do not show how clients authenticated, so the new cluster requires authentication.

@@ -27,6 +27,9 @@ spec:
       runAsUser: 1001
       storage: {size: 20Gi, logDir: kafka-log<id>}
   restarter: true
+  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
+  # (docs/agent.md).
+  agent: true
   # The brokers get new host names under kafka.shop.lan. Add those names to DNS and to the
   # certificates (kafka.shop.lan, four.shop.lan, six.shop.lan).
   # The clients of web used SASL_SSL with OAUTHBEARER. In the new cluster, they need SASL_SSL with

@@ -42,6 +42,10 @@ public final class InitMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
+  /** The value of {@code spec.agent} in the new file. If false, the pods run unmodified Kafka. */
+  @Parameter(property = "kafka-k3s.agent", defaultValue = "true")
+  private boolean agent;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.init.skip", defaultValue = "false")
   private boolean skipInit;
@@ -54,7 +58,7 @@ public final class InitMojo extends AbstractGoalMojo {
     MavenProject project = module().project();
     Optional<String> projectName =
         Optional.ofNullable(project.getFile()).map(pom -> project.getArtifactId());
-    new InitTask(module(), file, name, manifests, projectName).run();
+    new InitTask(module(), file, name, manifests, agent, projectName).run();
     if (project.getPlugin(module().execution().getPlugin().getKey()) == null) {
       pluginConfigurationHint(project, module().execution()).lines().forEach(getLog()::info);
     }

@@ -555,13 +555,7 @@ class ReleasedBundlesTest {
   }
 
   private static List<String> compileAndGetMessages(Path directory) {
-    Findings findings = new Findings();
-    KafkaCompiler.compile(
-        new SourceFiles(directory, directory.resolve("kafka.yaml")),
-        readCommittedBundles(directory),
-        CompileOptions.NONE,
-        findings);
-    return findings.sorted().stream().map(Finding::message).toList();
+    return ReleasedProjects.findingsOf(directory).stream().map(Finding::message).toList();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.core.diagnostics.Checksum;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import java.io.IOException;
@@ -165,5 +166,31 @@ final class ReleasedProjects {
             .filter(each -> !each.message().equals(OVERRIDDEN_VARIABLE_MESSAGE))
             .toList());
     return compilation.orElseThrow();
+  }
+
+  static void addSpecFields(Path directory, String fields) throws IOException {
+    editKafkaYaml(directory, text -> text.replace("\nspec:\n", "\nspec:\n" + fields.indent(2)));
+  }
+
+  /** Writes the manifests of a project, and asserts that {@code check} would accept them. */
+  static SortedMap<String, String> generate(Path directory, UpgradeScope scope) throws IOException {
+    SortedMap<String, String> files =
+        GoldenBundles.outputFiles(compileProject(directory, CompileOptions.upgrading(scope)));
+    files.remove(NOTES_FILE);
+    CaseFiles.replaceContents(directory.resolve("deploy"), files);
+    SortedMap<String, String> checked = compileToFiles(directory);
+    checked.remove(NOTES_FILE);
+    assertEquals(files, checked);
+    return files;
+  }
+
+  static List<Finding> findingsOf(Path directory) {
+    Findings findings = new Findings();
+    KafkaCompiler.compile(
+        new SourceFiles(directory, directory.resolve("kafka.yaml")),
+        readCommittedBundles(directory),
+        CompileOptions.NONE,
+        findings);
+    return findings.sorted();
   }
 }

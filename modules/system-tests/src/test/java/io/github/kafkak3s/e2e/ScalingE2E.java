@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Adds, drains and removes brokers of a cluster with TLS and ACLs while a client writes. The first
+ * Adds, drains and removes brokers of a cluster with TLS and ACLs, but without the agent, while a client writes. The first
  * test creates the cluster and can run alone.
  */
 @OnCluster
@@ -176,6 +176,7 @@ class ScalingE2E {
     testCluster.writeKafkaYaml(
         """
         version: %1$s
+        agent: false
         validatingAdmissionPolicy: true
         podDisruptionBudget: 1
         nodePools:

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
@@ -283,6 +284,21 @@ public class FormingAllReleasesTest {
         assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       }
       assertNothingLost(traffic);
+    }
+  }
+
+  @Reproduces({})
+  void formsWithoutAgent(String release) throws Exception {
+    try (GeneratedCluster cluster =
+        GeneratedCluster.of(release, yaml(release, 1) + "  agent: false\n")) {
+      assertFalse(cluster.bundle().files().toString().contains("io.github.kafkak3s"));
+      formatAndStartPods(cluster, List.of("kafka-0"));
+      GeneratedCluster.awaitReady(cluster.node("kafka-0"));
+
+      LoopbackClient client = cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+      client.createTopic("orders", 1, 1);
+      assertEquals(10, client.produce("orders", 10));
+      assertEquals(10, client.consume("orders", "billing", 10));
     }
   }
 }

@@ -26,7 +26,7 @@ record AgentChecks(Cluster cluster, Findings findings) {
         KafkaSpec.REJECT_WRITES_ON_FULL_DISKS,
         Feature.SPACE_GUARD,
         "A broker then exits when its disk is full");
-    checkTokenValidator();
+    checkOAuth();
     cluster.backup().ifPresent(this::checkAutomaticRestore);
     cluster.pools().stream().filter(cluster::probesWithKafkaTool).forEach(this::checkProbeMemory);
   }
@@ -42,22 +42,16 @@ record AgentChecks(Cluster cluster, Findings findings) {
     }
   }
 
-  private void checkTokenValidator() {
-    if (cluster.versions().allows(Feature.RESERVED_TOKEN_NAMES)) {
-      return;
-    }
-    List<String> properties = cluster.pools().stream()
-        .flatMap(pool -> SecurityOptions.propertiesWithKafkasValidator(cluster, pool).stream())
-        .distinct()
-        .toList();
-    if (!properties.isEmpty()) {
+  private void checkOAuth() {
+    if (cluster.spec().find(KafkaSpec.OAUTH).isPresent()
+        && !cluster.versions().allows(Feature.RESERVED_TOKEN_NAMES)) {
       findings.add(
           NEEDS_AGENT,
-          cluster.spec().get(KafkaSpec.AGENT).location(),
-          "OAuth needs the agent. Kafka's own validator accepts a token for the brokers' name, CN=%s, which has full access"
+          cluster.spec().get(KafkaSpec.OAUTH).location(),
+          "oauth needs the agent. Kafka's own validator accepts a token for the brokers' name, CN=%s, which has full access"
               .formatted(cluster.name()),
-          "%s, or set %s in spec.config to a validator in your image that rejects this name"
-              .formatted(ENABLE_AGENT, Texts.joinWithAnd(properties)));
+          ENABLE_AGENT
+              + ". To run without it, first move the clients to passwords or certificates, and then remove oauth");
     }
   }
 

@@ -71,19 +71,15 @@ public final class SecurityOptions {
   public static Map<String, String> tokenValidatorProperties(Cluster cluster, Pool pool) {
     Map<String, String> options = new LinkedHashMap<>();
     if (cluster.has(Feature.RESERVED_TOKEN_NAMES)) {
-      propertiesWithKafkasValidator(cluster, pool)
-          .forEach(name -> options.put(name, TokenValidation.HANDLER_CLASS));
+      for (Listener listener : cluster.listeners()) {
+        String name = ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY;
+        if (pool.nodes().stream()
+            .anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
+          options.put(name, TokenValidation.HANDLER_CLASS);
+        }
+      }
     }
     return options;
-  }
-
-  /** Returns the names of a pool's listener properties that select Kafka's own token validator. */
-  static List<String> propertiesWithKafkasValidator(Cluster cluster, Pool pool) {
-    return cluster.listeners().stream()
-        .map(listener -> ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY)
-        .filter(name -> pool.nodes().stream()
-            .anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name))))
-        .toList();
   }
 
   private static void putKeyStoreProperties(

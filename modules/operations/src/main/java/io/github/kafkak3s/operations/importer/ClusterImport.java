@@ -92,8 +92,9 @@ public final class ClusterImport {
    * Returns the kafka.yaml for a cluster, with its differences from that cluster.
    *
    * @param header the comment lines to put at the top of the file
+   * @param hasAgent the value of {@code spec.agent}
    */
-  public ImportResult run(ImportedCluster cluster, List<String> header) {
+  public ImportResult run(ImportedCluster cluster, List<String> header, boolean hasAgent) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
     Map<List<String>, String> corrected = ReplicationFields.fitToBrokers(draft, cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
@@ -128,6 +129,11 @@ public final class ClusterImport {
           RETENTION_BYTES_PATH);
     }
     replicas.forEach((path, pods) -> shortest.put(pods, path));
+    // Set this last, so that a value that needs the agent is reported instead of left out.
+    shortest.put(hasAgent, KafkaYamlComposer.AGENT);
+    shortest.addComment(
+        "The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka (docs/agent.md).",
+        KafkaYamlComposer.AGENT);
     header.forEach(line -> shortest.addComment(line, List.of()));
     return compareWithSource(cluster, shortest, rejected, corrected);
   }
@@ -308,6 +314,7 @@ public final class ClusterImport {
     KafkaYamlDraft shortest = draft;
     for (List<String> path : draft.leafPaths()) {
       if (path.get(0).equals(KafkaYamlComposer.SPEC)
+          && !path.equals(KafkaYamlComposer.AGENT)
           && !KafkaYamlDraft.BULK_FIELDS.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
         Optional<ManifestModel> other = compiler.apply(shorter.toYaml());

@@ -26,6 +26,7 @@ final class KafkaYamlComposer {
   static final String SPEC = "spec";
   static final String CONFIG = "config";
   static final String RETENTION_BYTES = "log.retention.bytes";
+  static final List<String> AGENT = List.of(SPEC, "agent");
   static final List<String> CREATE_NAMESPACE = List.of(SPEC, "namespace", "create");
   private static final List<String> METADATA = List.of("metadata");
   private static final Set<String> SECURITY_FIELDS =
@@ -89,6 +90,7 @@ final class KafkaYamlComposer {
     if (cluster.nodes().size() > 1) {
       draft.put(true, SPEC, "restarter");
     }
+    draft.put(true, AGENT);
     putListeners();
     putMatchingFields(SECURITY_FIELDS::contains);
     cluster.users().forEach((name, user) -> {

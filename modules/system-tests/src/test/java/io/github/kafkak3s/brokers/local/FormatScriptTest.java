@@ -6,16 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.brokers.local.RunDirectory;
+import io.github.kafkak3s.brokers.local.Shell;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +114,13 @@ class FormatScriptTest {
 
     Path metaPropertiesFile(String volume) {
       return disks.resolve(volume).resolve("kraft").resolve("meta.properties");
+    }
+
+    /** Writes a file below the log directory of a volume. */
+    Path writeToDisk(String volume, String name, byte[] content) throws IOException {
+      Path file = metaPropertiesFile(volume).resolveSibling(name);
+      Files.createDirectories(file.getParent());
+      return Files.write(file, content);
     }
 
     /** Runs the script and returns its exit code followed by its output. */
@@ -337,5 +350,62 @@ class FormatScriptTest {
       RunDirectory.deleteRecursively(init.disks.resolve("data-0"));
       init.assertRefusesToFormat(BOOTSTRAP_DISABLED);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void podWithoutAgentKeepsHoldsAndRemovesEvidence(Shell shell) throws Exception {
+    InitContainer init = new InitContainer(shell, "without-agent", "kafka-0", "echo \"$@\"");
+    List<Path> evidence = new ArrayList<>();
+    for (String name : List.of("lineage", "last-report", "orders-0/was-in-sync")) {
+      evidence.add(init.writeToDisk("data-0", name, new byte[0]));
+      evidence.add(init.writeToDisk("data-1", name, new byte[0]));
+    }
+
+    for (String name : List.of("new-disk", "lost-records", "lineage-conflict")) {
+      Path hold = init.writeToDisk("data-0", name, new byte[0]);
+      assertTrue(init.run().startsWith("1 The agent was holding kafka-0 back"));
+      Files.delete(hold);
+    }
+    assertTrue(evidence.stream().allMatch(Files::exists));
+
+    init.assertFormats();
+    assertTrue(evidence.stream().noneMatch(Files::exists));
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void podThatStillHasAgentKeepsItsFilesAfterReboot(Shell shell) throws Exception {
+    InitContainer init = new InitContainer(shell, "without-agent", "kafka-0", "exit 9");
+    Path copy = Files.createDirectory(directory.resolve("copy"));
+    Files.copy(init.properties, copy.resolve("kafka-0.properties"));
+    init.writeToDisk("data-0", "meta.properties", new byte[0]);
+    init.writeToDisk("data-1", "meta.properties", new byte[0]);
+    init.writeToDisk("data-0", "lost-records", new byte[0]);
+    Path lineage = init.writeToDisk("data-0", "lineage", new byte[0]);
+
+    assertEquals("0 ", init.run(copy.toString()));
+    assertTrue(Files.exists(lineage));
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void podWithoutAgentRebuildsOnlyZeroedIndexesOfClosedSegments(Shell shell) throws Exception {
+    InitContainer init = new InitContainer(shell, "without-agent", "kafka-0", "true");
+    init.writeToDisk("data-0", "meta.properties", new byte[0]);
+    byte[] intact = ByteBuffer.allocate(12).putLong(1_800_000_000_000L).array();
+    byte[] zeroedEnd = Arrays.copyOf(intact, 24);
+    Map<String, byte[]> timeIndexes = Map.of(
+        "a-0/1", intact, "a-0/2", zeroedEnd, "a-0/3", new byte[0], "a-0/4", zeroedEnd, "b-0/1", zeroedEnd);
+    Map<String, Path> offsetIndexes = new HashMap<>();
+    for (String segment : timeIndexes.keySet()) {
+      init.writeToDisk("data-1", segment + ".timeindex", timeIndexes.get(segment));
+      offsetIndexes.put(segment, init.writeToDisk("data-1", segment + ".index", new byte[0]));
+    }
+
+    assertTrue(init.run().startsWith("0 "));
+
+    offsetIndexes.values().removeIf(Files::exists);
+    assertEquals(Set.of("a-0/2"), offsetIndexes.keySet());
   }
 }

@@ -226,4 +226,24 @@ class ScheduleTest {
     active.markRecovered();
     assertEquals(60_000, active.pauseLimitMillis());
   }
+
+  @Test
+  void agentBenchmarkRunsInBothModes() throws IOException {
+    String directory = "tools/bench/agent/";
+    for (String file : CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve(directory)).keySet()) {
+      assertEquals(Set.of(), Schedule.load(directory + file).variants());
+      assertEquals(Set.of(Variant.NO_AGENT), Schedule.load(directory + file + "+no-agent").variants());
+    }
+  }
+
+  @Test
+  void conditionalLineAppliesToOneMode() {
+    String text = "[agent] kill 1\n[no-agent] kill 2\nverify";
+    assertEquals(
+        List.of("kill 1", "verify"),
+        Schedule.parse("with", text).steps().stream().map(Step::text).toList());
+    assertEquals(
+        List.of("kill 2", "verify"),
+        Schedule.parse("without", "variant no-agent\n" + text).steps().stream().map(Step::text).toList());
+  }
 }

@@ -41,13 +41,20 @@ public final class ImportTask {
   private final TaskLog log;
   private final ProjectPaths paths;
   private final Path file;
+  private final boolean hasAgent;
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
   /** Creates a task that imports manifests into a new kafka.yaml at the given path. */
   public ImportTask(TaskLog log, ProjectPaths paths, Path file) {
+    this(log, paths, file, true);
+  }
+
+  /** Creates a task whose kafka.yaml has the given value of {@code spec.agent}. */
+  public ImportTask(TaskLog log, ProjectPaths paths, Path file, boolean hasAgent) {
     this.log = log;
     this.paths = paths;
     this.file = file;
+    this.hasAgent = hasAgent;
   }
 
   /**
@@ -186,7 +193,7 @@ public final class ImportTask {
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
         "Imported from " + (source.isEmpty() ? "the project directory" : source) + how);
-    return new ClusterImport(linter(), this::compileToModel).run(cluster, head);
+    return new ClusterImport(linter(), this::compileToModel).run(cluster, head, hasAgent);
   }
 
   /**

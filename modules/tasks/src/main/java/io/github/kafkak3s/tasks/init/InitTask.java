@@ -24,10 +24,11 @@ import java.util.Optional;
  *
  * @param name the name of the cluster, or null for the default
  * @param manifests the manifests to import, or null to write a starter file
+ * @param hasAgent the value of {@code spec.agent}
  * @param projectName the default name of the cluster; if empty, the directory name is used
  */
 public record InitTask(
-    BuildModule module, File file, String name, File manifests, Optional<String> projectName) {
+    BuildModule module, File file, String name, File manifests, boolean hasAgent, Optional<String> projectName) {
   public void run() throws TaskExecutionException, TaskFailureException {
     ProjectPaths paths = module.paths();
     Path target = file.toPath().toAbsolutePath().normalize();
@@ -39,8 +40,8 @@ public record InitTask(
         ? StarterFile.render(
             chooseClusterName(paths.base()),
             ClusterIds.random(new SecureRandom()),
-            KafkaYamlSchema.FILE_NAME)
-        : new ImportTask(module.log(), paths, target)
+            KafkaYamlSchema.FILE_NAME, hasAgent)
+        : new ImportTask(module.log(), paths, target, hasAgent)
             .generateKafkaYaml(module.resolveManifestsPath(manifests), name);
     Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);
     try {

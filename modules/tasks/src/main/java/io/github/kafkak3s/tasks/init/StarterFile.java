@@ -41,9 +41,10 @@ final class StarterFile {
    * @param clusterId 22 characters of base64url
    * @param schema the file name of the JSON Schema in the same directory
    */
-  static String render(String name, String clusterId, String schema) {
+  static String render(String name, String clusterId, String schema, boolean hasAgent) {
     return Resources.readText(StarterFile.class, "starter-kafka.yaml")
         .replace("@schema@", schema)
+        .replace("@agent@", Boolean.toString(hasAgent))
         .replace("@name@", name)
         .replace("@clusterId@", clusterId);
   }

@@ -26,6 +26,9 @@ spec:
       #   requests: {cpu: 500m, memory: 1Gi}
       #   limits: {memory: 1Gi}
 
+  # The plugin's agent runs inside Kafka's JVM, and guards against damaged, hung and full disks. With false, the pods run
+  # unmodified Kafka, and some failures need manual steps (mvn kafka-k3s:explain -Dpage=agent).
+  agent: @agent@
   # A change restarts one pod at a time, and waits while another pod is not ready. For this, a small pod may evict and delete the
   # Kafka pods through the Kubernetes API. A cluster with a single pod gets a restarter only with backups, to delete stuck Jobs.
   restarter: true

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -16,27 +17,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StarterFileTest {
-  @Test
-  void starterFileParsesWithoutFindings() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void starterFileParsesWithoutFindings(boolean hasAgent) {
     String id = ClusterIds.random(new Random(1));
     Findings findings = new Findings();
 
     var files = KafkaFileReader.read(
-        "kafka.yaml", StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME), findings);
+        "kafka.yaml", StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME, hasAgent), findings);
 
     assertEquals(List.of(), findings.sorted());
     assertEquals("orders", files.orElseThrow().get(0).metadata().value(Metadata.NAME));
+    assertEquals(hasAgent, files.orElseThrow().get(0).spec().value(KafkaSpec.AGENT));
   }
 
   @Test
   void mentionsTopicAutoCreation() {
     assertTrue(
-        StarterFile.render("orders", "id", "schema").contains("auto.create.topics.enable: true"));
+        StarterFile.render("orders", "id", "schema", true).contains("auto.create.topics.enable: true"));
   }
 
   @Test
   void replacesAllPlaceholders() {
-    assertFalse(StarterFile.render("orders", "id", "schema").contains("@"));
+    assertFalse(StarterFile.render("orders", "id", "schema", true).contains("@"));
   }
 
   @ParameterizedTest
