@@ -33,6 +33,7 @@ def run = { String command ->
 }
 
 def results = []
+def starter
 for (block in (steps =~ /(?s)```(\w+)\n(.*?)```/)) {
   def (language, text) = block.drop(1)
   switch (language) {
@@ -40,14 +41,16 @@ for (block in (steps =~ /(?s)```(\w+)\n(.*?)```/)) {
       new File(project, 'pom.xml').text = text
       break
     case 'yaml':
-      new File(project, 'kafka.yaml') << text
+      // Each block replaces the previous one.
+      starter = starter ?: new File(project, 'kafka.yaml').text
+      new File(project, 'kafka.yaml').text = starter + text
       break
     case 'sh':
       text.eachLine { results << run(it) }
       break
     default:
       // Any other block is an excerpt of the last command's output.
-      assert text.readLines() - results.last().output.readLines() == []
+      assert text.readLines().findAll { line -> !results.last().output.readLines().any { it.endsWith(line) } } == []
   }
 }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.maven.api.plugin.testing.Basedir;
@@ -22,10 +23,24 @@ import org.junit.jupiter.api.Test;
 @Basedir("src/test/resources/goals")
 class ReadmeExampleTest extends GitProjectCases {
   @Test
+  void generatesTheListedFilesAndRejectsTheMistake() throws Exception {
+    writeKafkaYaml("");
+    run(generate);
+    assertEquals(
+        Set.of(codeBlocks("text").get(0).strip().split("\\s+", -1)),
+        CaseFiles.readFiles(directory.resolve("deploy/kafka")).keySet());
+
+    writeKafkaYaml(inlineTopics().get(0));
+    assertThrows(MojoFailureException.class, generate::execute);
+    String log = loggedText();
+    assertTrue(codeBlocks("text").get(1).lines().allMatch(log::contains), log);
+  }
+
+  @Test
   void checkFailsUntilManifestsAreGenerated() throws Exception {
-    List<String> excerpts = List.of(codeBlock("console").split("\n\n", -1));
+    List<String> excerpts = List.of(codeBlocks("console").get(0).split("\n\n", -1));
     assertEquals(3, excerpts.size());
-    Files.writeString(directory.resolve("kafka.yaml"), codeBlock("yaml"));
+    writeKafkaYaml(inlineTopics().get(1));
     MojoExtension.setVariableValueToObject(check, "base", null);
     MojoExtension.setVariableValueToObject(check, "variables", Map.of());
     commitToMain();
@@ -43,11 +58,20 @@ class ReadmeExampleTest extends GitProjectCases {
     assertTrue(output.lines().toList().containsAll(lines.subList(1, lines.size())), output);
   }
 
-  private static String codeBlock(String language) throws IOException {
+  private void writeKafkaYaml(String extraField) throws IOException {
+    Files.writeString(directory.resolve("kafka.yaml"), codeBlocks("yaml").get(0) + extraField.indent(2));
+  }
+
+  private static List<String> inlineTopics() throws IOException {
+    return findInReadme("`(topics: .*?)`");
+  }
+
+  private static List<String> codeBlocks(String language) throws IOException {
+    return findInReadme("(?s)```" + language + "\n(.*?)```");
+  }
+
+  private static List<String> findInReadme(String regex) throws IOException {
     String readme = Files.readString(CaseFiles.repositoryRoot().resolve("README.md"));
-    Matcher block =
-        Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(readme.replace("\r\n", "\n"));
-    assertTrue(block.find(), language);
-    return block.group(1);
+    return Pattern.compile(regex).matcher(readme.replace("\r\n", "\n")).results().map(match -> match.group(1)).toList();
   }
 }

@@ -49,7 +49,7 @@ class QuickstartE2E {
     run(page.findBlock("git init"));
     project.write(
         "kafka.yaml",
-        project.read("kafka.yaml") + Runbook.inLanguage(PAGE, "yaml").findBlock("topics:"));
+        project.read("kafka.yaml") + Runbook.inLanguage(PAGE, "yaml").findBlock("{partitions: 1}"));
     run(page.findBlock("kafka-k3s:generate\nmvn verify"));
   }
 
