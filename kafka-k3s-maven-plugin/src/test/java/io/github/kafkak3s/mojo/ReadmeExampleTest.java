@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.MojoExtension;
@@ -59,7 +58,8 @@ class ReadmeExampleTest extends GitProjectCases {
   }
 
   private void writeKafkaYaml(String extraField) throws IOException {
-    Files.writeString(directory.resolve("kafka.yaml"), codeBlocks("yaml").get(0) + extraField.indent(2));
+    Files.writeString(
+        directory.resolve("kafka.yaml"), codeBlocks("yaml").get(0) + extraField.indent(2));
   }
 
   private static List<String> inlineTopics() throws IOException {
@@ -72,6 +72,10 @@ class ReadmeExampleTest extends GitProjectCases {
 
   private static List<String> findInReadme(String regex) throws IOException {
     String readme = Files.readString(CaseFiles.repositoryRoot().resolve("README.md"));
-    return Pattern.compile(regex).matcher(readme.replace("\r\n", "\n")).results().map(match -> match.group(1)).toList();
+    return Pattern.compile(regex)
+        .matcher(readme.replace("\r\n", "\n"))
+        .results()
+        .map(match -> match.group(1))
+        .toList();
   }
 }

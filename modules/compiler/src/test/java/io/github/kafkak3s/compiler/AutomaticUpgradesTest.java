@@ -37,7 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which changes bring an upgrade along, and that an upgrade of the agent reaches the pods. */
+/**
+ * Tests which changes bring an upgrade along, and that an upgrade of the agent reaches the pods.
+ */
 class AutomaticUpgradesTest {
   private static final ReleasedBundle WITH_OLDER_PROGRAMS =
       new ReleasedBundle("clock-safe-backups", Level.PARTIAL_FAILURES);
@@ -51,8 +53,10 @@ class AutomaticUpgradesTest {
         .map(bundle -> bundle.toDynamicTest(() -> {
           writeReleasedProject(bundle, project);
           OutputVersions released = cluster().versions();
-          editKafkaYaml(project, text -> text.replaceAll("(?m)^ +restart: .*\n", "")
-              .replace("\nspec:\n", "\nspec:\n  restart: incident\n"));
+          editKafkaYaml(
+              project,
+              text -> text.replaceAll("(?m)^ +restart: .*\n", "")
+                  .replace("\nspec:\n", "\nspec:\n  restart: incident\n"));
 
           assertEquals(released, cluster().versions());
         }));
@@ -112,9 +116,11 @@ class AutomaticUpgradesTest {
 
     RenderedCluster next = render(previous, scope);
 
-    BundledProgram.Jar expected = isUpdated ? BundledProgram.NODE.jar() : olderAgent.jars().get(0);
-    assertTrue(
-        podTemplateOf(previous.files().withFiles(next.files())).toString().contains(expected.sha256()));
+    BundledProgram.Jar expected =
+        isUpdated ? BundledProgram.NODE.jar() : olderAgent.jars().get(0);
+    assertTrue(podTemplateOf(previous.files().withFiles(next.files()))
+        .toString()
+        .contains(expected.sha256()));
     assertEquals(!isUpdated, new OutdatedParts(next.cluster().orElseThrow()).hasOlderPodDefaults());
   }
 
@@ -122,19 +128,33 @@ class AutomaticUpgradesTest {
   private PreviousBundle newestDefaultsWith(ReleasedProgram agent) {
     OutputVersions newest = Upgrades.NEWEST;
     OutputVersions versions = new OutputVersions(
-        newest.level(), newest.initialLevel(), newest.provisioner(), newest.admissionPolicy(), newest.volumes(),
-        Map.of(BundledProgram.NODE, agent), true, true);
+        newest.level(),
+        newest.initialLevel(),
+        newest.provisioner(),
+        newest.admissionPolicy(),
+        newest.volumes(),
+        Map.of(BundledProgram.NODE, agent),
+        true,
+        true);
     KafkaFile file = cluster().file();
     PreviousBundle released = PreviousBundle.read(file, readCommittedBundles(project), Set.of());
     RenderedCluster rendering = RenderedCluster.render(
         file, released, CompileOptions.NONE, versions, new OptionCatalogues(), new ManifestPool());
     return new PreviousBundle(
-        released.files().withFiles(rendering.files()), released.statefulSetFiles(), Optional.of(versions), released.state(), "");
+        released.files().withFiles(rendering.files()),
+        released.statefulSetFiles(),
+        Optional.of(versions),
+        released.state(),
+        "");
   }
 
   private RenderedCluster render(PreviousBundle previous, UpgradeScope scope) {
     return new VersionSelector(
-            cluster().file(), previous, CompileOptions.upgrading(scope), new OptionCatalogues(), new ManifestPool())
+            cluster().file(),
+            previous,
+            CompileOptions.upgrading(scope),
+            new OptionCatalogues(),
+            new ManifestPool())
         .render();
   }
 

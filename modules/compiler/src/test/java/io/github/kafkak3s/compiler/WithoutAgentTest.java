@@ -52,7 +52,9 @@ class WithoutAgentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"single", "secured", "dedicated", "kafka-3.9", "confluent-image", "own-certificate"})
+  @ValueSource(
+      strings = {"single", "secured", "dedicated", "kafka-3.9", "confluent-image", "own-certificate"
+      })
   void changesNoKafkaPropertyExceptTheAuthorizer(String name) throws IOException {
     copyGoldenProject(name);
     List<ClusterNode> withAgent = cluster().nodes();
@@ -139,6 +141,8 @@ class WithoutAgentTest {
 
   private static void assertNoTraceOfAgent(Map<String, String> files) {
     files.forEach((name, text) -> assertEquals(
-        List.of(), TRACE_OF_AGENT.matcher(text).results().map(MatchResult::group).toList(), name));
+        List.of(),
+        TRACE_OF_AGENT.matcher(text).results().map(MatchResult::group).toList(),
+        name));
   }
 }

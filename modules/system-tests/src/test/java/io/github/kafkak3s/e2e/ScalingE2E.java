@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Adds, drains and removes brokers of a cluster with TLS and ACLs, but without the agent, while a client writes. The first
- * test creates the cluster and can run alone.
+ * Adds, drains and removes brokers of a cluster with TLS and ACLs, but without the agent, while a
+ * client writes. The first test creates the cluster and can run alone.
  */
 @OnCluster
 class ScalingE2E {

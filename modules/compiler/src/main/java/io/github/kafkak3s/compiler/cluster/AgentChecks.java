@@ -8,9 +8,7 @@ import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
-import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
-import java.util.List;
 
 /** Rejects the fields of kafka.yaml that cannot work with {@code agent: false}. */
 record AgentChecks(Cluster cluster, Findings findings) {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
-import io.github.kafkak3s.brokers.local.RunDirectory;
-import io.github.kafkak3s.brokers.local.Shell;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -396,7 +394,16 @@ class FormatScriptTest {
     byte[] intact = ByteBuffer.allocate(12).putLong(1_800_000_000_000L).array();
     byte[] zeroedEnd = Arrays.copyOf(intact, 24);
     Map<String, byte[]> timeIndexes = Map.of(
-        "a-0/1", intact, "a-0/2", zeroedEnd, "a-0/3", new byte[0], "a-0/4", zeroedEnd, "b-0/1", zeroedEnd);
+        "a-0/1",
+        intact,
+        "a-0/2",
+        zeroedEnd,
+        "a-0/3",
+        new byte[0],
+        "a-0/4",
+        zeroedEnd,
+        "b-0/1",
+        zeroedEnd);
     Map<String, Path> offsetIndexes = new HashMap<>();
     for (String segment : timeIndexes.keySet()) {
       init.writeToDisk("data-1", segment + ".timeindex", timeIndexes.get(segment));

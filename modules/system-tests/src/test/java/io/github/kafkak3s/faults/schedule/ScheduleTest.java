@@ -230,9 +230,12 @@ class ScheduleTest {
   @Test
   void agentBenchmarkRunsInBothModes() throws IOException {
     String directory = "tools/bench/agent/";
-    for (String file : CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve(directory)).keySet()) {
+    for (String file :
+        CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve(directory)).keySet()) {
       assertEquals(Set.of(), Schedule.load(directory + file).variants());
-      assertEquals(Set.of(Variant.NO_AGENT), Schedule.load(directory + file + "+no-agent").variants());
+      assertEquals(
+          Set.of(Variant.NO_AGENT),
+          Schedule.load(directory + file + "+no-agent").variants());
     }
   }
 
@@ -244,6 +247,8 @@ class ScheduleTest {
         Schedule.parse("with", text).steps().stream().map(Step::text).toList());
     assertEquals(
         List.of("kill 2", "verify"),
-        Schedule.parse("without", "variant no-agent\n" + text).steps().stream().map(Step::text).toList());
+        Schedule.parse("without", "variant no-agent\n" + text).steps().stream()
+            .map(Step::text)
+            .toList());
   }
 }

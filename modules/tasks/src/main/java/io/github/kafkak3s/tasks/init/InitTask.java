@@ -28,7 +28,12 @@ import java.util.Optional;
  * @param projectName the default name of the cluster; if empty, the directory name is used
  */
 public record InitTask(
-    BuildModule module, File file, String name, File manifests, boolean hasAgent, Optional<String> projectName) {
+    BuildModule module,
+    File file,
+    String name,
+    File manifests,
+    boolean hasAgent,
+    Optional<String> projectName) {
   public void run() throws TaskExecutionException, TaskFailureException {
     ProjectPaths paths = module.paths();
     Path target = file.toPath().toAbsolutePath().normalize();
@@ -40,7 +45,8 @@ public record InitTask(
         ? StarterFile.render(
             chooseClusterName(paths.base()),
             ClusterIds.random(new SecureRandom()),
-            KafkaYamlSchema.FILE_NAME, hasAgent)
+            KafkaYamlSchema.FILE_NAME,
+            hasAgent)
         : new ImportTask(module.log(), paths, target, hasAgent)
             .generateKafkaYaml(module.resolveManifestsPath(manifests), name);
     Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);

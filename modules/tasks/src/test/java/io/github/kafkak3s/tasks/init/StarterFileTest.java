@@ -24,7 +24,9 @@ class StarterFileTest {
     Findings findings = new Findings();
 
     var files = KafkaFileReader.read(
-        "kafka.yaml", StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME, hasAgent), findings);
+        "kafka.yaml",
+        StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME, hasAgent),
+        findings);
 
     assertEquals(List.of(), findings.sorted());
     assertEquals("orders", files.orElseThrow().get(0).metadata().value(Metadata.NAME));
@@ -33,8 +35,8 @@ class StarterFileTest {
 
   @Test
   void mentionsTopicAutoCreation() {
-    assertTrue(
-        StarterFile.render("orders", "id", "schema", true).contains("auto.create.topics.enable: true"));
+    assertTrue(StarterFile.render("orders", "id", "schema", true)
+        .contains("auto.create.topics.enable: true"));
   }
 
   @Test
