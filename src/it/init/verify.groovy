@@ -1,6 +1,7 @@
 def log = new File(basedir, 'build.log').text
 def starter = new File(basedir, 'kafka.yaml').text
 assert log.contains('Wrote kafka.yaml and kafka-k3s.schema.json')
+assert new File(basedir, '.gitattributes').text.contains('schema.json -diff linguist-generated')
 assert starter.startsWith('# yaml-language-server: $schema=kafka-k3s.schema.json\n')
 assert starter =~ /(?m)^  clusterId: [A-Za-z0-9_][A-Za-z0-9_-]{21}$/
 // The directory name, init, is a valid cluster name.
