@@ -25,8 +25,7 @@ spec:
       storage: {size: 8Gi}
       resources: {requests: {memory: 1536Mi}, limits: {memory: 2Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.

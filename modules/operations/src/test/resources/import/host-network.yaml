@@ -25,8 +25,7 @@ spec:
       # The manifests do not contain the size of the disks.
       storage: {size: 10Gi}
       resources: {requests: {memory: 512Mi}, limits: {memory: 512Mi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.

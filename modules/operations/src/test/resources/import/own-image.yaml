@@ -33,8 +33,7 @@ spec:
       # comes with the class local-path.
       storage: {size: 5Gi, class: longhorn}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}

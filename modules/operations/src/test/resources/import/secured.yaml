@@ -20,8 +20,7 @@ spec:
       replicas: 1
       storage: {size: 20Gi}
       resources: {requests: {memory: 6Gi}, limits: {memory: 6Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The clients of CLIENT used SASL_SSL with PLAIN. In the new cluster, they need SASL_SSL with
   # SCRAM-SHA-512.

@@ -27,8 +27,7 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.

@@ -22,8 +22,7 @@ spec:
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The new cluster has no Service for bus-kafka-bootstrap:9093. Point clients to
   # bus-bootstrap:9093.

@@ -22,8 +22,7 @@ spec:
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.

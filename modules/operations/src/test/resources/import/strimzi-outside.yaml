@@ -23,8 +23,7 @@ spec:
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The clients of nodes used SSL with a certificate. In the new cluster, they need SASL_SSL with
   # SCRAM-SHA-512 or OAUTHBEARER.

@@ -19,8 +19,7 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
   # shop-bootstrap:9093.

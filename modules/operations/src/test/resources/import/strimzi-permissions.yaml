@@ -27,8 +27,7 @@ spec:
       runAsUser: 1001
       storage: {size: 20Gi, logDir: kafka-log<id>}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The brokers get new host names under kafka.shop.lan. Add those names to DNS and to the
   # certificates (kafka.shop.lan, four.shop.lan, six.shop.lan).

@@ -42,8 +42,7 @@ spec:
       tolerations: [{effect: NoSchedule, key: dedicated, operator: Equal, value: kafka}]
       priorityClassName: data
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # Only pods can connect to the external listener external, nodeport. Add expose to make it
   # reachable from outside Kubernetes. Under expose, set the host that its clients connect to.

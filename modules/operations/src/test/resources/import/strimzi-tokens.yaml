@@ -26,8 +26,7 @@ spec:
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The clients of plain used SASL_PLAINTEXT with SCRAM-SHA-512. In the new cluster, they need
   # SASL_SSL with SCRAM-SHA-512 or OAUTHBEARER.

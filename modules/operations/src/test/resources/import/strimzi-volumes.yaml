@@ -27,8 +27,7 @@ spec:
       # it is installed, new PVCs stay Pending. K3s comes with the class local-path.
       storage: {size: 500Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.

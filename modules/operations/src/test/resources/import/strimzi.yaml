@@ -23,8 +23,7 @@ spec:
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092,
   # my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or

@@ -23,8 +23,7 @@ spec:
   nodePools:
     kafka: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   listeners: {SSO: {port: 9094, for: clients}, REPLICATION: {port: 9097, for: brokers}}
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.

@@ -20,8 +20,7 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     orders: {replicas: 1, storage: {size: 8Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   config:
     # This is Kafka's default. It is kept because clients may rely on it.

@@ -20,8 +20,7 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
   # with SCRAM-SHA-512.

@@ -19,8 +19,7 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   listeners: {CLIENT: {port: 9092, for: clients}}
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.

@@ -27,8 +27,7 @@ spec:
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
       terminationGracePeriodSeconds: 300
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka
-  # (docs/agent.md).
+  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
   agent: true
   # The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
   listeners: {PLAINTEXT: {port: 9093, for: clients}, CONTROLLER: {port: 9097, for: controllers}}

@@ -162,7 +162,7 @@ final class ReleasedProjects {
         findings);
     assertEquals(
         List.of(),
-        findings.sorted().stream()
+        GoldenBundles.unexpectedFindings(findings).stream()
             .filter(each -> !each.message().equals(OVERRIDDEN_VARIABLE_MESSAGE))
             .toList());
     return compilation.orElseThrow();

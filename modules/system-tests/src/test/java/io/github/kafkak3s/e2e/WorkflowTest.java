@@ -94,7 +94,7 @@ class WorkflowTest {
     }
     assertTrue(Files.exists(CaseFiles.repositoryRoot().resolve(name)), name + " does not exist");
     if (name.startsWith("src/it/")) {
-      return !Pattern.compile("<builds.excluded>.*" + name.substring("src/it/".length()))
+      return !Pattern.compile("<builds.excluded>.*" + name.substring("src/it/".length()) + "/")
           .matcher(read("kafka-k3s-maven-plugin/pom.xml"))
           .find();
     }

@@ -12,6 +12,7 @@ import io.github.kafkak3s.brokers.local.child.ParentWatch;
 import io.github.kafkak3s.brokers.rehearse.LiveTraffic;
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.GoldenBundles;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
@@ -178,7 +179,7 @@ public final class GeneratedCluster implements AutoCloseable {
             findings,
             new ArrayList<>())
         .orElseThrow();
-    assertEquals(List.of(), findings.sorted());
+    assertEquals(List.of(), GoldenBundles.unexpectedFindings(findings));
   }
 
   private List<ClusterNode> nodes() {

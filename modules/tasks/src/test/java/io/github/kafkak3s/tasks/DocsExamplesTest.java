@@ -80,6 +80,10 @@ class DocsExamplesTest {
         while (example.find()) {
           long line = text.substring(0, example.start()).lines().count() + 1;
           String fragment = example.group(1);
+          if (fragment.contains("# a mistake")) {
+            // The build src/it/quickstart asserts the error.
+            continue;
+          }
           boolean isCalledComplete = COMPLETE_FILE_INTRODUCTION
               .matcher(text)
               .region(0, example.start())

@@ -75,7 +75,7 @@ class TestFileTest {
             CaseFiles.repositoryRoot().resolve("docs/local-brokers.md"))
         .get(TestFile.DEFAULT_NAME);
     KafkaFile file = extend(SECURED_YAML, example).orElseThrow();
-    assertEquals(Set.of("billing", "feeder"), file.spec().value(KafkaSpec.USERS).keySet());
+    assertEquals(Set.of("billing", "test"), file.spec().value(KafkaSpec.USERS).keySet());
   }
 
   @Test

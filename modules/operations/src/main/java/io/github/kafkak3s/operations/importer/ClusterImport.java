@@ -132,7 +132,7 @@ public final class ClusterImport {
     // Set this last, so that a value that needs the agent is reported instead of left out.
     shortest.put(hasAgent, KafkaYamlComposer.AGENT);
     shortest.addComment(
-        "The plugin's agent runs inside Kafka's JVM. With false, the pods run unmodified Kafka (docs/agent.md).",
+        "The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).",
         KafkaYamlComposer.AGENT);
     header.forEach(line -> shortest.addComment(line, List.of()));
     return compareWithSource(cluster, shortest, rejected, corrected);

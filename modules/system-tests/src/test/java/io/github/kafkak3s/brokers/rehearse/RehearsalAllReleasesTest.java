@@ -96,8 +96,7 @@ class RehearsalAllReleasesTest {
   void singleBrokerWithoutAgentPasses() throws Exception {
     ManifestModel bundle = LocalBundles.loadModel(SampleBundles.bundle("one-without-agent"));
 
-    assertRehearsalPasses(
-        rehearse(bundle, SampleBundles.RELEASE, RehearsalSettings.DEFAULT_STEPS));
+    assertRehearsalPasses(rehearse(bundle, SampleBundles.RELEASE, RehearsalSettings.DEFAULT_STEPS));
   }
 
   private static void assertRehearsalPasses(Rehearsal rehearsal) {
