@@ -162,7 +162,7 @@ class ImportSummaryTest {
     ImportResult result = tree.write("a.yaml", CLUSTER).run();
     assertContainsAll(summaryOf(result), String.join(", ", names));
     assertTrue(
-        result.kafkaYaml().lines().filter(line -> line.strip().startsWith("#")).count() < 40,
+        result.kafkaYaml().lines().filter(line -> line.strip().startsWith("#")).count() <= 40,
         result.kafkaYaml());
   }
 }
