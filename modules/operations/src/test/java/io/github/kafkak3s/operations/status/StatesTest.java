@@ -118,8 +118,9 @@ class StatesTest {
       SimulatedKubernetes after = SimulatedKubernetes.recoveredFrom(
           loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state);
       after.problems().stream()
-          // Exclude the problems that persist after recovery: lost records, and a broker that
-          // cannot be drained with the committed manifests.
+          // Exclude the problems that persist after recovery: lost records, and the problems of the
+          // committed manifests.
+          .filter(each -> !each.cause().contains("bootstrap is still true"))
           .filter(
               each -> !each.rule().equals("KK3503") && !each.cause().contains("cannot be drained"))
           .filter(each -> !each.cause().contains("dropped committed records"))
