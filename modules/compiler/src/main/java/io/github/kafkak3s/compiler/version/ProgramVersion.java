@@ -41,7 +41,9 @@ public enum ProgramVersion implements Version {
   PEER_CHECKS,
 
   /** The agent reports its own failures, and pruning can run before the first backup. */
-  AGENT_HEALTH;
+  AGENT_HEALTH,
+  /** The provisioner sends its changes in batches, and a backup never causes rejected writes. */
+  BATCHED_CHANGES;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];
