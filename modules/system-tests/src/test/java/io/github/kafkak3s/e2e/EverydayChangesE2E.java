@@ -303,8 +303,8 @@ class EverydayChangesE2E {
         .exec(
             "kafka-0",
             "kafka",
-            "KAFKA_JVM_PERFORMANCE_OPTS=-XX:TieredStopAtLevel=1 /opt/kafka/bin/kafka-" + tool
-                + ".sh " + arguments + connectionOptions());
+            "KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS=-XX:TieredStopAtLevel=1"
+                + " /opt/kafka/bin/kafka-" + tool + ".sh " + arguments + connectionOptions());
   }
 
   private static String connectionOptions() {

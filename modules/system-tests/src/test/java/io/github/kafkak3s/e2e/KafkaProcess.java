@@ -99,7 +99,7 @@ record KafkaProcess(Lab lab, int node, Path process, Properties config) {
     String server = config
         .getProperty("advertised.listeners")
         .replaceFirst(".*REPLICATION_TLS://([^,]+).*", "$1");
-    return exec(": </dev/tcp/127.0.0.1/9094 && /opt/kafka/bin/"
+    return exec(": </dev/tcp/127.0.0.1/9094 && KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/"
         + toolAndArguments.replaceFirst(
             " ",
             ".sh --bootstrap-server " + server
