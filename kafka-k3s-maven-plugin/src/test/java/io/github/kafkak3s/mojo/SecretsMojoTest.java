@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.InjectMojo;
@@ -100,6 +102,36 @@ class SecretsMojoTest {
             "kubectl -n orders get secret --ignore-not-found -o yaml orders-ca orders-tls"
                 + " orders-user-shop > " + directory + "/from_cluster.yaml"),
         message);
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void listsManySecretsInFiles(SecretsMojo secrets) throws Exception {
+    String directory = configureSecretsDirectory(secrets);
+    String users = IntStream.range(0, 100)
+        .mapToObj(i -> "u%1$s: {namespace: team-%1$s}".formatted(i))
+        .collect(Collectors.joining(", "));
+    Path file = Files.writeString(
+        temporary.resolve("kafka.yaml"),
+        Files.readString(Path.of("src/test/resources/goals/secured.yaml"))
+            .replace("shop: {}", users));
+    MojoExtension.setVariableValueToObject(secrets, "file", file.toFile());
+    secrets.execute();
+
+    verify(log)
+        .info(
+            "  kubectl create -f %1$s/orders-ca.yaml && xargs kubectl create < %1$s/new-secrets.txt"
+                .formatted(directory));
+    List<String> created = Files.readAllLines(temporary.resolve("orders/new-secrets.txt"));
+    // Each user also gets a copy in its own namespace.
+    assertEquals(201, created.size());
+    assertEquals("-f=" + directory + "/orders-tls.yaml", created.get(0));
+    assertEquals(
+        102, Files.readAllLines(temporary.resolve("orders/all-secrets.txt")).size());
+    String output = mockingDetails(log).getInvocations().stream()
+        .map(call -> call.getArguments()[0].toString())
+        .collect(Collectors.joining("\n"));
+    assertTrue(output.replace(directory, "").length() < 2_000, output);
   }
 
   /**

@@ -66,7 +66,14 @@ final class ClusterSecrets {
   }
 
   /** Returns the kubectl command that exports the Secrets from the running cluster. */
-  String fetchSecretsCommand() {
+  String fetchSecretsCommand(String quotedDirectory) {
+    return namesToFetch()
+        .appendTo(
+            "kubectl -n " + cluster.namespace() + " get secret --ignore-not-found -o yaml",
+            quotedDirectory);
+  }
+
+  ArgumentList namesToFetch() {
     Set<String> names = new LinkedHashSet<>();
     if (needsGeneratedCa()) {
       names.add(caSecretName());
@@ -75,8 +82,7 @@ final class ClusterSecrets {
     // means that the kubectl context is wrong.
     names.add(nodeSecretName());
     names.addAll(secretNamesExceptCa());
-    return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
-        .formatted(cluster.namespace(), String.join(" ", names));
+    return new ArgumentList("all-secrets.txt", Optional.empty(), List.copyOf(names));
   }
 
   /** Returns the kubectl command that prints the CA certificate of the running cluster. */

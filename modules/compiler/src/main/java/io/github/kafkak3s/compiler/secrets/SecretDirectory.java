@@ -92,7 +92,14 @@ public final class SecretDirectory {
 
   /** Creates the directory if needed, with owner-only permissions and ignored by Git. */
   public void create() throws IOException {
-    PrivateDirectory.openOrCreate(path);
+    open();
+  }
+
+  /** Also writes the input of {@link #fetchCommand}. */
+  private PrivateDirectory open() throws IOException {
+    PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
+    secrets.namesToFetch().writeIfLong(directory);
+    return directory;
   }
 
   /**
@@ -101,7 +108,8 @@ public final class SecretDirectory {
    * @param quotedPath the directory path, quoted for a shell
    */
   public String fetchCommand(String quotedPath) {
-    return secrets.fetchSecretsCommand() + " > " + quotedPath + "/" + FETCHED_SECRETS_FILE;
+    return secrets.fetchSecretsCommand(quotedPath) + " > " + quotedPath + "/"
+        + FETCHED_SECRETS_FILE;
   }
 
   /**
@@ -130,7 +138,7 @@ public final class SecretDirectory {
             + " in tls.secret has the same name as the CA Secret or a user's Secret");
       }
     }
-    PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
+    PrivateDirectory directory = open();
     if (mustFetchExistingSecrets()) {
       throw new GeneralSecurityException(
           secrets.needsGeneratedCa()

@@ -2,8 +2,10 @@ package io.github.kafkak3s.tasks.secrets;
 
 import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.secrets.ArgumentList;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.secrets.UserCertificates;
+import io.github.kafkak3s.core.certificates.PrivateDirectory;
 import io.github.kafkak3s.core.yaml.YamlSource;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.tasks.CompileStep;
@@ -30,6 +32,7 @@ import java.util.function.UnaryOperator;
  */
 public record SecretsTask(
     TaskLog log, File secretsDirectory, boolean newSecrets, boolean newBackupPassword) {
+  private static final int MAX_NAMES = 10;
   private static final String NO_USERS_MESSAGE =
       " needs no Secret from the secrets goal, because it has no users and"
           + " cert-manager issues its certificate";
@@ -115,7 +118,7 @@ public record SecretsTask(
       return;
     }
     String shown = files.displayName();
-    output.info("Wrote the files of these users to " + shown + ": " + String.join(", ", written));
+    output.info("Wrote the files of these users to " + shown + ": " + summarize(written));
     output.info("Each file has a user's client settings and a Certificate, for which"
         + " cert-manager creates the private key. The files are not confidential");
     output.command("kubectl apply -f " + ShellQuoting.quoteIfNeeded(shown));
@@ -130,6 +133,12 @@ public record SecretsTask(
       Cluster cluster, List<String> clientNamespaces, SecretsOutput output) {
     output.info("If kubectl reports that namespace " + cluster.namespace()
         + " is not found, apply the manifests first, or let Argo CD or Flux do it");
+    if (clientNamespaces.size() > MAX_NAMES) {
+      output.info(
+          "The manifests do not create the clients' namespaces " + summarize(clientNamespaces)
+              + ". If kubectl reports that one is not found, create it with kubectl create namespace");
+      return;
+    }
     for (String namespace : clientNamespaces) {
       output.info("The manifests do not create the clients' namespace " + namespace
           + ". If it does not exist, create it: kubectl create namespace " + namespace);
@@ -137,7 +146,7 @@ public record SecretsTask(
   }
 
   private static void printResult(
-      LocalSecrets files, SecretDirectory.Result result, SecretsOutput output) {
+      LocalSecrets files, SecretDirectory.Result result, SecretsOutput output) throws IOException {
     String shown = files.displayName();
     Cluster cluster = files.cluster();
     for (String name : result.secretsWithOtherCa()) {
@@ -182,24 +191,29 @@ public record SecretsTask(
   }
 
   private static void printWritten(
-      LocalSecrets files, SecretDirectory.Result result, String certificate, SecretsOutput output) {
+      LocalSecrets files, SecretDirectory.Result result, String certificate, SecretsOutput output)
+      throws IOException {
     String shown = files.displayName();
     output.info("Wrote these Secrets to " + shown + ", readable only by you: "
-        + String.join(", ", result.createdSecrets())
+        + summarize(result.createdSecrets())
         + ". To encrypt them for Git, see docs/security.md#store-secrets-in-git");
     UnaryOperator<String> file = name -> ShellQuoting.quoteIfNeeded(shown + "/" + name + ".yaml");
-    List<String> written = result.createdSecrets().stream().map(file).toList();
-    String all = String.join(" -f ", written);
+    ArgumentList written = new ArgumentList(
+        "new-secrets.txt",
+        Optional.of("-f"),
+        result.createdSecrets().stream().map(file).toList());
+    written.writeIfLong(PrivateDirectory.openOrCreate(files.path()));
+    String directory = ShellQuoting.quoteIfNeeded(shown);
     // Create the CA's Secret first. If the cluster already has a CA, kubectl then fails before it
     // creates any other Secret.
     String authority = result
         .createdCaSecret()
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")
         .orElse("");
-    output.command(authority + "kubectl create -f " + all);
+    output.command(authority + written.appendTo("kubectl create", directory));
     if (result.createdCaSecret().isEmpty()) {
-      output.info(
-          "To replace Secrets that already exist in the cluster, run: kubectl replace -f " + all);
+      output.info("To replace Secrets that already exist in the cluster, run: "
+          + written.appendTo("kubectl replace", directory));
     }
     if (result.createdCaSecret().isPresent()) {
       output.warn(result.createdCaSecret().get()
@@ -209,8 +223,16 @@ public record SecretsTask(
       output.info(
           ("If kubectl reports AlreadyExists, the cluster already has a different CA. Fetch its"
                   + " Secrets, and then run the secrets goal again: rm %s/*.yaml %s && %s")
-              .formatted(ShellQuoting.quoteIfNeeded(shown), certificate, files.fetchCommand()));
+              .formatted(directory, certificate, files.fetchCommand()));
     }
+  }
+
+  private static String summarize(List<String> names) {
+    if (names.size() <= MAX_NAMES) {
+      return String.join(", ", names);
+    }
+    return String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES)
+        + " more";
   }
 
   /** Returns instructions for fetching the running cluster's Secrets. */
