@@ -74,10 +74,11 @@ class RetentionCapacityCheckTest {
             "{}", "{orders: {partitions: 6, config: {" + limits + "}}, " + small + "}"));
   }
 
-  @Test
-  void advisesNoTinyLimitForManyTopics() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"300, {}", "3000, {partitions: 3}", "300, {config: {retention.bytes: 1Gi}}"})
+  void advisesNoTinyLimitForManyTopics(int topics, String spec) throws IOException {
     String help = compileAndGetFindings(
-            "{log.retention.bytes: 1073741824}", "{" + repeat(300, "{}") + "}")
+            "{log.retention.bytes: 1073741824}", "{" + repeat(topics, spec) + "}")
         .get(0)
         .help();
     assertTrue(help.startsWith(DiskDemand.INDIVIDUAL_LIMITS_HELP), help);

@@ -15,6 +15,9 @@ import java.util.TreeMap;
 
 /** The backup settings of a cluster whose kafka.yaml has {@code backup}. */
 public record Backup(KafkaFile file) {
+  /** The key of the further ConfigMaps that hold the settings of very many topics. */
+  public static final String SETTINGS_PART_KEY = "topics.properties";
+
   private static final int ID_LENGTH = 12;
   private static final int MIN_HEAP_MEBIBYTES = 64;
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.plan;
 
+import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
@@ -105,7 +106,16 @@ record BackupChanges(IndexedBundle before, IndexedBundle after) {
         settings.put("every", interval.replace("PT", "").toLowerCase(Locale.ROOT));
       }
     }
-    settingsFile(subject, bundle).forEach((key, value) -> addSetting(key, value, settings));
+    Map<String, String> file = new TreeMap<>(settingsFile(subject, bundle));
+    if (subject == Subject.RESTORE) {
+      for (K8sObject object : bundle.objects().values()) {
+        if (object.labels().containsKey(KafkaCluster.CLUSTER_NAME_LABEL)
+            && object.node().at("data", Backup.SETTINGS_PART_KEY) instanceof YamlScalar part) {
+          file.putAll(PropertiesText.parse(part.text()).toMap());
+        }
+      }
+    }
+    file.forEach((key, value) -> addSetting(key, value, settings));
     return settings;
   }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.plan;
 
+import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
@@ -149,6 +150,7 @@ record ObjectChanges(
     if (object.hasKind("ConfigMap")) {
       return field.equals("data." + StateFile.KEY)
           || field.equals("data." + BackupChanges.SETTINGS_KEY)
+          || field.equals("data." + Backup.SETTINGS_PART_KEY)
           || field.equals("data." + ClusterChanges.FORMAT_POLICY_KEY)
           || isNodeConfig(field, before)
           || isNodeConfig(field, after);

@@ -51,15 +51,18 @@ final class BackupPod {
    * Creates a builder for a pod that runs one command.
    *
    * @param command the command for {@code backup.jar}, which is also used as the container name
-   * @param settings the name of the ConfigMap that holds the {@link BackupSettingsRenderer}
+   * @param settings the names of the ConfigMaps from {@link BackupSettingsRenderer}
    */
-  BackupPod(Cluster cluster, Backup backup, String command, String settings) {
+  BackupPod(Cluster cluster, Backup backup, String command, List<String> settings) {
     this.cluster = cluster;
     this.backup = backup;
     this.command = command;
     this.pod = PodTemplateRenderer.createRestrictedPodSpec(cluster);
     arguments.addAll(List.of(command, MountPaths.CONFIG));
-    addReadOnlyVolume(Volumes.configMapVolume("config", settings), MountPaths.CONFIG);
+    addReadOnlyVolume(
+        Volumes.configVolume(
+            settings, Backup.SETTINGS_PART_KEY, part -> "topics-" + part + ".properties"),
+        MountPaths.CONFIG);
     addReadOnlyVolume(
         JarConfigMapRenderer.renderVolume(cluster, BundledProgram.BACKUP),
         MountPaths.PROVISIONER_JAR_DIRECTORY);

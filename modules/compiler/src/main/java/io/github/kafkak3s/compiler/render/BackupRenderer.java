@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -57,20 +58,20 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     JarConfigMapRenderer.renderAdditional(cluster, BundledProgram.BACKUP).forEach(add);
     if (backup.isScheduled()) {
       Duration interval = backup.spec().interval().orElseThrow();
-      HasMetadata configMap = settings.renderBackupConfigMap();
-      String name = configMap.getMetadata().getName();
-      add.accept(configMap);
-      cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
+      List<ConfigMap> maps = settings.renderBackupConfigMaps();
+      List<String> names = maps.stream().map(map -> map.getMetadata().getName()).toList();
+      maps.forEach(add);
+      cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, names)));
       // Suspend pruning during a restore, so that the backups that it needs do not expire.
-      add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), name));
+      add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), names));
       if (cluster.has(Feature.BACKUP_VERIFICATION)) {
-        add.accept(renderNightlyCronJob("verify", "37 5", false, name));
+        add.accept(renderNightlyCronJob("verify", "37 5", false, names));
         if (!isClusterStopped()) {
-          var unused = addWithHashedName.apply(renderCheckJob(name));
+          var unused = addWithHashedName.apply(renderCheckJob(names));
         }
       }
       if (backup.restoresAutomatically()) {
-        addRecoverCronJob(renderRecoverCronJob(name), add, addWithHashedName);
+        addRecoverCronJob(renderRecoverCronJob(names), add, addWithHashedName);
       }
       if (cluster
           .metrics()
@@ -103,9 +104,10 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   void renderRestore(Function<HasMetadata, String> addWithHashedName) {
     BackupSettingsRenderer settings = new BackupSettingsRenderer(cluster, backup);
     if (backup.restore().isPresent() && !isClusterStopped()) {
-      String name = addWithHashedName.apply(
-          settings.renderRestoreConfigMap(backup.restore().get()));
-      var unused = addWithHashedName.apply(renderRestoreJob(name));
+      List<String> names = settings.renderRestoreConfigMaps(backup.restore().get()).stream()
+          .map(addWithHashedName)
+          .toList();
+      var unused = addWithHashedName.apply(renderRestoreJob(names));
     }
   }
 
@@ -113,7 +115,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * Renders a broker's backup CronJob. All brokers have the same schedule, so that their backups
    * form one restore point.
    */
-  private HasMetadata renderBackupCronJob(ClusterNode broker, Duration interval, String settings) {
+  private HasMetadata renderBackupCronJob(
+      ClusterNode broker, Duration interval, List<String> settings) {
     String schedule = interval.toHours() == 0
         ? "0-59/%s * * * *".formatted(interval.toMinutes())
         : "0 0-23/%s * * *".formatted(interval.toHours());
@@ -137,7 +140,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * @param time the minute and the hour, in UTC
    */
   private HasMetadata renderNightlyCronJob(
-      String command, String time, boolean isSuspended, String settings) {
+      String command, String time, boolean isSuspended, List<String> settings) {
     BackupPod builder = new BackupPod(cluster, backup, command, settings);
     PodSpec pod = cluster.has(Feature.MAINTENANCE_BEFORE_FIRST_BACKUP)
         ? builder.buildKafkaClient()
@@ -154,7 +157,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * users before that, so the Job never gives up. It has no TTL, because Argo CD and Flux would
    * recreate it.
    */
-  private HasMetadata renderCheckJob(String settings) {
+  private HasMetadata renderCheckJob(List<String> settings) {
     PodSpec pod = new BackupPod(cluster, backup, "check", settings).buildKafkaClient();
     pod.setRestartPolicy("OnFailure");
     ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-check");
@@ -175,13 +178,14 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * any other cluster. A single Job would miss volumes that are lost later, and its finished pod
    * would block the deletion of the broker's PVC.
    */
-  private HasMetadata renderRecoverCronJob(String settings) {
+  private HasMetadata renderRecoverCronJob(List<String> settings) {
     Map<String, Object> job = renderRestoreJobSpec("recover", settings, 0);
     job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
     return renderCronJob(cluster.name() + "-recover", "2-59/5 * * * *", isClusterStopped(), job);
   }
 
-  private Map<String, Object> renderRestoreJobSpec(String command, String settings, int retries) {
+  private Map<String, Object> renderRestoreJobSpec(
+      String command, List<String> settings, int retries) {
     PodSpec pod = new BackupPod(cluster, backup, command, settings)
         .buildColocatedWithBroker(cluster.brokers().get(0));
     pod.setRestartPolicy("Never");
@@ -192,7 +196,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     return job;
   }
 
-  private HasMetadata renderRestoreJob(String settings) {
+  private HasMetadata renderRestoreJob(List<String> settings) {
     Map<String, Object> job = renderRestoreJobSpec("restore", settings, 6);
     job.put(
         "podFailurePolicy",

@@ -14,6 +14,7 @@ import io.github.kafkak3s.compiler.spec.RestoreSpec;
 import io.github.kafkak3s.compiler.spec.RestoreWaiver;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.PropertiesText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,8 +29,10 @@ import java.util.regex.Pattern;
 record BackupSettingsRenderer(Cluster cluster, Backup backup) {
   private static final Pattern DECLARED_TOPIC_LINE = Pattern.compile("(?m)^declared/([^/]+)/.*\n");
 
+  private static final Pattern TOPIC_KEY = Pattern.compile("^(?:declared|restore/topic)/([^/=]+)");
+
   /** Renders the settings of every command except {@code restore}. */
-  ConfigMap renderBackupConfigMap() {
+  List<ConfigMap> renderBackupConfigMaps() {
     BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
     if (!cluster.has(Feature.LAST_BACKUP_KEPT)) {
@@ -58,10 +61,10 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     if (backup.restoresAutomatically()) {
       addRestoreTargets(cluster.topics(), settings);
     }
-    return renderConfigMap(cluster.name() + "-backup", settings);
+    return renderConfigMaps(cluster.name() + "-backup", settings);
   }
 
-  ConfigMap renderRestoreConfigMap(RestoreSpec restore) {
+  List<ConfigMap> renderRestoreConfigMaps(RestoreSpec restore) {
     Map<String, String> settings = commonSettings(backup.sourceClusterTag());
     settings.put("restore/id", backup.restoreId().orElseThrow());
     settings.put("restore/before", restore.value(RestoreSpec.BEFORE).toString());
@@ -78,7 +81,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
             .filter(topic -> newNames.isEmpty() || newNames.containsValue(topic.name()))
             .toList(),
         settings);
-    return renderConfigMap(cluster.name() + "-restore", settings);
+    return renderConfigMaps(cluster.name() + "-restore", settings);
   }
 
   /** Adds the declared state of the topics to restore, and the limits on placing their replicas. */
@@ -129,14 +132,36 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     return settings;
   }
 
-  private ConfigMap renderConfigMap(String name, Map<String, String> settings) {
-    Map<String, String> files = new LinkedHashMap<>();
+  private List<ConfigMap> renderConfigMaps(String name, Map<String, String> settings) {
     String text = PropertiesText.serialize(settings);
     if (backup.restoresAutomatically()) {
       text = new NameSections(cluster).arrange(text, DECLARED_TOPIC_LINE, "");
     }
-    files.put("backup.properties", text);
+    List<String> parts = split(text);
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put("backup.properties", parts.get(0));
     files.put(ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
-    return ConfigMapRenderer.createConfigMap(cluster, name, files);
+    List<ConfigMap> maps = new ArrayList<>();
+    maps.add(ConfigMapRenderer.createConfigMap(cluster, name, files));
+    for (int part = 2; part <= parts.size(); part++) {
+      // The dot keeps this name distinct from the names of pools.
+      maps.add(ConfigMapRenderer.createConfigMap(
+          cluster, name + ".part-" + part, Map.of(Backup.SETTINGS_PART_KEY, parts.get(part - 1))));
+    }
+    return maps;
+  }
+
+  /**
+   * Spreads the topics over several files if they do not fit into one ConfigMap. Each file states
+   * the number of parts, because a mix of two commits with different numbers could lack a topic.
+   */
+  private List<String> split(String text) {
+    if (text.length() <= StateParts.MAX_PART_LENGTH
+        || !cluster.has(Feature.SPLIT_BACKUP_SETTINGS)) {
+      return List.of(text);
+    }
+    List<String> parts = StateParts.splitByHash(
+        text, line -> TOPIC_KEY.matcher(line).results().findFirst().map(key -> key.group(1)));
+    return parts.stream().map(part -> "parts=" + parts.size() + "\n" + part).toList();
   }
 }

@@ -8,6 +8,8 @@ import io.github.kafkak3s.core.diagnostics.Checksum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * state.
  */
 final class StateParts {
-  private static final int MAX_PART_LENGTH = 200_000;
+  static final int MAX_PART_LENGTH = 200_000;
 
   /** Leaves room for an uneven distribution, and for the comments and checksums in every part. */
   private static final int AVERAGE_PART_LENGTH = 150_000;
@@ -34,8 +36,9 @@ final class StateParts {
     if (state.length() <= MAX_PART_LENGTH) {
       return List.of(state);
     }
-    List<String> parts =
-        cluster.has(Feature.NAME_SECTIONS) ? splitByHash(state) : splitByLength(state);
+    List<String> parts = cluster.has(Feature.NAME_SECTIONS)
+        ? splitByHash(state, StateParts::keyOf)
+        : splitByLength(state);
     if (!cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
       return parts;
     }
@@ -48,8 +51,10 @@ final class StateParts {
 
   /**
    * Splits so that an edit moves no other line to another part, unless the number of parts changes.
+   *
+   * @param keyOf returns equal keys for lines that belong together, and empty for the first part
    */
-  private static List<String> splitByHash(String state) {
+  static List<String> splitByHash(String state, Function<String, Optional<String>> keyOf) {
     List<StringBuilder> parts = Stream.generate(StringBuilder::new)
         .limit(state.length() / AVERAGE_PART_LENGTH + 1L)
         .toList();
@@ -57,7 +62,8 @@ final class StateParts {
       if (NameSections.isMarker(line)) {
         parts.forEach(part -> part.append(line));
       } else {
-        parts.get(Math.floorMod(hashOf(line), parts.size())).append(line);
+        int hash = keyOf.apply(line).map(StateParts::hashOf).orElse(0);
+        parts.get(Math.floorMod(hash, parts.size())).append(line);
       }
     }
     return parts.stream().map(StringBuilder::toString).toList();
@@ -67,12 +73,16 @@ final class StateParts {
    * Keeps a topic's lines together, and the cluster's lines in the first part. One user's ACLs can
    * fill several parts.
    */
-  private static int hashOf(String line) {
+  private static Optional<String> keyOf(String line) {
     Matcher entry = ProvisionState.TOPIC_OR_USER_LINE.matcher(line);
     if (!entry.matches()) {
-      return 0;
+      return Optional.empty();
     }
-    String key = line.startsWith("allow ") || line.startsWith("deny ") ? line : entry.group(1);
+    return Optional.of(
+        line.startsWith("allow ") || line.startsWith("deny ") ? line : entry.group(1));
+  }
+
+  private static int hashOf(String key) {
     return ByteBuffer.wrap(Checksum.of(key.getBytes(UTF_8))).getInt();
   }
 

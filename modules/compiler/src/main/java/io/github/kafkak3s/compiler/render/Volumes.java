@@ -26,6 +26,7 @@ import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Renders pod volumes and mounts. Kafka pods get the config, the PVCs and two size-limited scratch
@@ -135,7 +136,7 @@ public final class Volumes {
   static List<Volume> provisionerVolumes(Cluster cluster, List<String> states, String program) {
     List<Volume> volumes = new ArrayList<>();
     volumes.add(
-        states.size() == 1 ? configMapVolume(CONFIG, states.get(0)) : desiredStateVolume(states));
+        configVolume(states, ProvisionState.STATE_KEY, part -> "cluster-" + part + ".state"));
     volumes.add(JarConfigMapRenderer.renderVolume(cluster, BundledProgram.PROVISION, program));
     volumes.add(emptyDirVolume(TMP, "64Mi"));
     cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
@@ -145,14 +146,21 @@ public final class Volumes {
     return volumes;
   }
 
-  /** Returns a projected volume that combines the parts of the desired state. */
-  private static Volume desiredStateVolume(List<String> parts) {
+  /**
+   * Returns a volume with all files of the first ConfigMap, and one key of each further ConfigMap.
+   *
+   * @param fileName returns the file name for the number of a further ConfigMap, starting at 2
+   */
+  static Volume configVolume(List<String> parts, String key, IntFunction<String> fileName) {
+    if (parts.size() == 1) {
+      return configMapVolume(CONFIG, parts.get(0));
+    }
     List<Map<String, Object>> sources = new ArrayList<>();
     for (String part : parts) {
       Map<String, Object> source = Json.object("name", part);
       if (!sources.isEmpty()) {
-        String file = "cluster-" + (sources.size() + 1) + ".state";
-        source.put("items", List.of(Map.of("key", ProvisionState.STATE_KEY, "path", file)));
+        String file = fileName.apply(sources.size() + 1);
+        source.put("items", List.of(Map.of("key", key, "path", file)));
       }
       sources.add(Map.of("configMap", source));
     }

@@ -161,6 +161,7 @@ public record OutdatedParts(Cluster cluster) {
           REVOCATIONS_WHILE_PAUSED,
           NAME_SECTIONS,
           SIMULTANEOUS_BACKUPS,
+          SPLIT_BACKUP_SETTINGS,
           BACKUP_VERIFICATION,
           STRICT_BACKUPS,
           LAST_BACKUP_KEPT,

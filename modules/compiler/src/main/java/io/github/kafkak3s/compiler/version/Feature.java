@@ -312,6 +312,8 @@ public enum Feature {
   MAINTENANCE_BEFORE_FIRST_BACKUP(
       backup(ProgramVersion.AGENT_HEALTH).effect("allows pruning before the first backup")),
 
+  SPLIT_BACKUP_SETTINGS(backup(ProgramVersion.BATCHED_CHANGES)),
+
   STUCK_JOB_DELETION(
       restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),
   STUCK_JOB_GRACE_PERIOD(restarter(ProgramVersion.MEMORY)

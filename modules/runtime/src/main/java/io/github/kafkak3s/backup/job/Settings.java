@@ -53,10 +53,21 @@ public final class Settings {
   }
 
   public static Settings read(Path directory) throws IOException {
-    return new Settings(
-        PropertyTree.parse(Files.readString(directory.resolve("backup.properties"))),
-        PropertyTree.parse(Files.readString(directory.resolve("client.properties")))
-            .toMap());
+    PropertyTree tree = readFile(directory.resolve("backup.properties"));
+    long parts = tree.has("parts") ? tree.getLong("parts") : 1;
+    for (int number = 2; number <= parts; number++) {
+      PropertyTree part = PropertyTree.read(directory.resolve("topics-" + number + ".properties"));
+      if (!part.getString("parts").equals(tree.getString("parts"))) {
+        throw new IOException(
+            "The ConfigMaps of this Job are from different commits. The next Job can run once all manifests are applied");
+      }
+      part.toMap().forEach(tree::put);
+    }
+    return new Settings(tree, readFile(directory.resolve("client.properties")).toMap());
+  }
+
+  private static PropertyTree readFile(Path file) throws IOException {
+    return PropertyTree.parse(Files.readString(file));
   }
 
   /** Returns a copy of the Kafka client config, which authenticates as a super user. */

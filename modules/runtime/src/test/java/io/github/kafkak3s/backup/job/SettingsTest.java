@@ -1,12 +1,16 @@
 package io.github.kafkak3s.backup.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +41,20 @@ class SettingsTest {
     assertEquals(Optional.of(Map.of()), settings.declaredConfig("orders"));
     assertEquals(Optional.of(Map.of("retention.ms", "1")), settings.declaredConfig("orders-eu"));
     assertEquals(Optional.empty(), settings.declaredConfig("order"));
+  }
+
+  @Test
+  void readsAllPartsUnlessTheyAreFromDifferentCommits(@TempDir Path directory) throws IOException {
+    Files.createFile(directory.resolve("client.properties"));
+    Files.writeString(directory.resolve("backup.properties"), "parts=2\ndeclared/a/state=present");
+    assertThrows(IOException.class, () -> Settings.read(directory));
+    Path part = Files.writeString(directory.resolve("topics-2.properties"), "parts=3");
+    assertThrows(IOException.class, () -> Settings.read(directory));
+
+    Files.writeString(part, "parts=2\ndeclared/b/state=present\ndeclared/b/config/retention.ms=1");
+    Settings settings = Settings.read(directory);
+    assertEquals(Optional.of(Map.of()), settings.declaredConfig("a"));
+    assertEquals(Optional.of(Map.of("retention.ms", "1")), settings.declaredConfig("b"));
   }
 
   @ParameterizedTest

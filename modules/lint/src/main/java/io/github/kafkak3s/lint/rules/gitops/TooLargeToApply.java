@@ -31,10 +31,15 @@ public final class TooLargeToApply implements LintRule {
             .failsSync()
             .consequence(
                 "kubectl apply and Argo CD copy the whole object into an annotation. The API server rejects it with \"metadata.annotations: Too long: may not be more than 262144 bytes\"")
-            .help(
-                "split the object into several smaller ones, or apply it with kubectl apply --server-side");
+            .help(helpFor(object));
       }
     }
+  }
+
+  private static String helpFor(K8sObject object) {
+    return object.isGenerated()
+        ? "use Flux, kubectl apply --server-side, or ServerSideApply=true in the syncOptions of the Argo CD Application. Then suppress this rule"
+        : "split the object into several smaller ones, or apply it with kubectl apply --server-side";
   }
 
   private static boolean mayUseClientSideApply(K8sObject object, List<GitOpsDeployer> deployers) {
