@@ -3076,6 +3076,13 @@ usage: {kafka-1: disk.failing=1}
 log: |
   kafka-1 cannot write to its disk: java.nio.file.AccessDeniedException: /var/lib/kafka/data/kraft/disk-probe
 ---
+state: writes to many partitions that sync
+bundle: smallest
+usage:
+  kafka-0: traffic.bytesIn=500000 produce.count=6700 produce.micros=87000 sync.count=60000 sync.micros=2200 sync.busyPercent=223 sync.cpuWaitPercent=225
+  kafka-1: traffic.bytesIn=500000 produce.count=6700 produce.micros=87000 sync.count=60000 sync.micros=2200 sync.busyPercent=223 sync.cpuWaitPercent=225
+  kafka-2: traffic.bytesIn=500000 produce.count=6700 produce.micros=87000 sync.count=60000 sync.micros=2200 sync.busyPercent=223 sync.cpuWaitPercent=225
+---
 state: failing disk of a broker that is needed for writes
 usage: {kafka-1: disk.failing=1}
 partitions: "Topic: t\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"

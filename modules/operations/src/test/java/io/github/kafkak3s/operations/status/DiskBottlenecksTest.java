@@ -30,8 +30,28 @@ class DiskBottlenecksTest {
       """)
   void namesDisksOnlyIfProducersWaitForThem(String name, String others, String second, String cause)
       throws Exception {
-    String state = "{usage: {kafka-0: '%1$s', kafka-1: '%2$s', kafka-2: '%1$s'}}"
-        .formatted(report(others), report(second));
+    assertCause(cause, report(others, 100), report(second, 100));
+  }
+
+  /** The first five rows are figures of {@code tools/bench/sync}. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      100 partitions       | 87 2 223 225 | 87 2 223 225 | 60000 | Syncing many small batches slows down writes
+      900 partitions       | 83 2 99 218  | 83 2 99 218  | 30000 | Syncing many small batches slows down writes
+      light load           | 17 2 100 185 | 17 2 100 185 | 30000 |
+      one topic syncs      | 52 3 17 199  | 52 3 17 199  | 3100  |
+      busy without syncing | 53 9 2 207   | 53 9 2 207   | 120   |
+      one starved pod      | 90 1 10 0    | 90 9 90 150  | 6000  |
+      slow disks           | 180 15 200 5 | 180 15 200 5 | 8000  | The disks limit the rate of writes
+      """)
+  void namesFrequentSyncsOnlyIfTheyDelayProducers(
+      String name, String others, String second, int syncs, String cause) throws Exception {
+    assertCause(cause, report(others, syncs), report(second, syncs));
+  }
+
+  private static void assertCause(String cause, String others, String second) throws Exception {
+    String state =
+        "{usage: {kafka-0: '%1$s', kafka-1: '%2$s', kafka-2: '%1$s'}}".formatted(others, second);
 
     List<Problem> problems = new SimulatedKubernetes(
             SimulatedStates.loadCommittedManifests("smallest"), YamlNodes.parse(state))
@@ -41,14 +61,14 @@ class DiskBottlenecksTest {
         Stream.ofNullable(cause).toList(), problems.stream().map(Problem::cause).toList());
   }
 
-  private static String report(String broker) {
+  private static String report(String broker, int syncs) {
     List<Long> values = Stream.of(broker.split(" ")).map(Long::valueOf).toList();
     return ("traffic.bytesIn=1 produce.count=%s produce.micros=%s sync.count=%s sync.micros=%s"
             + " sync.busyPercent=%s sync.cpuWaitPercent=%s")
         .formatted(
             Long.signum(values.get(0)) * 100,
             values.get(0) * 1_000,
-            Long.signum(values.get(1)) * 100,
+            Long.signum(values.get(1)) * syncs,
             values.get(1) * 1_000,
             values.get(2),
             values.get(3));

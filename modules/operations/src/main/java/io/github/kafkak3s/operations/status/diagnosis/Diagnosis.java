@@ -196,6 +196,7 @@ public final class Diagnosis {
     results.put(Check.DISK_BOTTLENECK, bottleneck);
     if (bottleneck.isEmpty()) {
       results.put(Check.SLOW_DISKS, new StalledDisks(context).diagnoseSlowDisks());
+      results.put(Check.FREQUENT_SYNCS, new DiskBottlenecks(context).diagnoseFrequentSyncs());
     }
     results.put(Check.REJECTED_TIMESTAMPS, new RejectedTimestamps(context).diagnose());
     results.put(Check.FUTURE_TIMESTAMPS, new FutureTimestamps(context).diagnose());

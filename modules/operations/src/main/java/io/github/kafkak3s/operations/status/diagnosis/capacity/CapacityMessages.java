@@ -16,6 +16,11 @@ final class CapacityMessages {
   private static final String SHARED_DISK =
       "a local-path volume shares the disk of its Kubernetes node, and K3s evicts pods at 95 %";
 
+  private static final String FEWER_REQUESTS =
+      "set max.in.flight.requests.per.connection=1 in Java producers, so that they send fewer, larger batches. This weakens no guarantee, but can lower the throughput of a single fast or distant producer";
+  private static final String SYNC_FEWER_TOPICS =
+      "if that is not enough, use faster disks or CPUs, or sync only some topics. The others then lose their last 30 seconds in a power cut (docs/sizing.md, \"Syncing\")";
+
   private CapacityMessages() {}
 
   static Problem heapAlmostFull(StatusContext context) {
@@ -79,9 +84,17 @@ final class CapacityMessages {
     return Problem.warning("The disks limit the rate of writes")
         .withEffect("will delay writes, because each batch waits for a sync")
         .withHelp(
-            "raise batch.size and linger.ms of the producers, so that they send fewer, larger batches",
-            "if that is not enough, use faster disks or a timed flush, which can lose the last"
-                + " writes in a power cut (docs/sizing.md, \"Syncing\")");
+            FEWER_REQUESTS, "if the batches are full, also raise batch.size", SYNC_FEWER_TOPICS);
+  }
+
+  /** Is only a notice, because the brokers' figures stay the same if the producers wait less. */
+  static Problem frequentSyncs() {
+    return Problem.info("Syncing many small batches slows down writes")
+        .withEffect("must sync each batch of each partition separately")
+        .withHelp(
+            FEWER_REQUESTS,
+            "measure the result in the producers, because this notice can remain",
+            SYNC_FEWER_TOPICS);
   }
 
   static Problem diskAlmostFull() {

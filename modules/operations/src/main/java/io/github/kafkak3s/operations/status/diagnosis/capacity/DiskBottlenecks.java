@@ -33,6 +33,17 @@ public final class DiskBottlenecks {
   /** A disk that syncs for less of the time has spare capacity. */
   private static final long BUSY_PERCENT = 50;
 
+  /**
+   * A producer waits up to six times as long, because Kafka handles its five requests in flight one
+   * after the other, and measures only the current request.
+   */
+  private static final Duration QUEUED_PRODUCE = Duration.ofMillis(50);
+
+  private static final long FREQUENT_SYNCS_PER_MINUTE = 3_000;
+
+  /** Includes the wait for a CPU, because frequent syncs use much CPU time themselves. */
+  private static final long FREQUENT_SYNCS_PERCENT = 75;
+
   private final StatusContext context;
   private final Map<PodState, ServiceTimes> brokers = new LinkedHashMap<>();
 
@@ -44,11 +55,7 @@ public final class DiskBottlenecks {
   }
 
   public Optional<Problem> diagnose() {
-    Optional<Duration> produceTime = brokers.values().stream()
-        .filter(times -> times.produceRequests() >= MIN_EVENTS)
-        .flatMap(times -> times.produceTime().stream())
-        .max(Comparator.naturalOrder())
-        .filter(time -> time.compareTo(SLOW_PRODUCE) >= 0);
+    Optional<Duration> produceTime = slowestProduceTime(SLOW_PRODUCE);
     if (produceTime.isEmpty()) {
       return Optional.empty();
     }
@@ -57,11 +64,40 @@ public final class DiskBottlenecks {
         .toList();
     return findBottleneck(syncing)
         .map(problem -> problem
-            .withEvidence("a produce request takes up to %s ms"
-                .formatted(produceTime.get().toMillis()))
+            .withEvidence(describe(produceTime.get()))
             .withEvidence(syncing.stream()
                 .map(pod -> "%s needs %s ms for a sync"
                     .formatted(pod.name(), syncTime(pod).toMillis()))));
+  }
+
+  /** Reports brokers that spend their time on many syncs, even if each sync is fast. */
+  public Optional<Problem> diagnoseFrequentSyncs() {
+    List<PodState> busy = brokers.keySet().stream()
+        .filter(pod -> brokers.get(pod).syncs() >= FREQUENT_SYNCS_PER_MINUTE)
+        .filter(pod -> brokers.get(pod).syncPercent() >= FREQUENT_SYNCS_PERCENT)
+        .toList();
+    if (2 * busy.size() <= brokers.size()) {
+      return Optional.empty();
+    }
+    return slowestProduceTime(QUEUED_PRODUCE)
+        .map(time -> CapacityMessages.frequentSyncs()
+            .withPods(PodState.names(busy))
+            .withEvidence(describe(time))
+            .withEvidence(busy.stream()
+                .map(pod -> "%s synced %s times in the last minute"
+                    .formatted(pod.name(), brokers.get(pod).syncs()))));
+  }
+
+  private Optional<Duration> slowestProduceTime(Duration minimum) {
+    return brokers.values().stream()
+        .filter(times -> times.produceRequests() >= MIN_EVENTS)
+        .flatMap(times -> times.produceTime().stream())
+        .max(Comparator.naturalOrder())
+        .filter(time -> time.compareTo(minimum) >= 0);
+  }
+
+  private static String describe(Duration produceTime) {
+    return "a produce request takes up to %s ms".formatted(produceTime.toMillis());
   }
 
   private Optional<Problem> findBottleneck(List<PodState> syncing) {
