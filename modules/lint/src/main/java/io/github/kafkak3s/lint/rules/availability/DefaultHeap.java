@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 
 /** KK7010: checks that the heap fits into the memory limit and leaves memory for the page cache. */
 public final class DefaultHeap implements TemplateRule {
-  private static final String HEAP_VARIABLE = "KAFKA_HEAP_OPTS";
+  static final String HEAP_VARIABLE = "KAFKA_HEAP_OPTS";
 
   /** The default heap size of Kafka's start scripts and of the Kafka images. */
   private static final long DEFAULT_MEBIBYTES = 1024;
