@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A topic that the manifests create, through a script, the provisioner's state file or a Strimzi
@@ -27,8 +26,6 @@ public record DeclaredTopic(
     Optional<Long> replicationFactor,
     Map<String, String> config) {
   public static final String MIN_ISR = "min.insync.replicas";
-
-  private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");
 
   public DeclaredTopic {
     config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
@@ -50,8 +47,11 @@ public record DeclaredTopic(
 
   /** Returns a config value, or empty if it is not set or is not an integer. */
   public Optional<Long> longValue(String property) {
-    String value = config.getOrDefault(property, "").strip();
-    return INTEGER.matcher(value).matches() ? Optional.of(Long.valueOf(value)) : Optional.empty();
+    try {
+      return Optional.ofNullable(config.get(property)).map(String::strip).map(Long::valueOf);
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns whether the topic's own {@code cleanup.policy} compacts and does not delete. */

@@ -45,7 +45,10 @@ spec:
 
   # Kafka's own options, checked against the release above. Replication factors are derived from the number of brokers, and
   # log.retention.bytes from the disk size: records are deleted after 168 hours, or earlier if a partition exceeds that size.
+  # Every write is synced to disk, so that it survives a power cut. With many active partitions, that can multiply the latency
+  # (mvn kafka-k3s:explain -Dpage=sizing).
   # config:
+  #   log.flush.interval.messages: 1    # the default, which syncs every write
   #   num.partitions: 3
   #   log.retention.hours: 72
 
