@@ -65,6 +65,7 @@ class ReproducedRulesTest {
       "KK2119", "compares two successive bundles",
       "KK3508", "a proof; other tests check it against Kafka's replica placement",
       "KK5020", "appears only when a certificate expires",
+      "KK7026", "a sizing guideline from tools/bench/capacity",
       "KK3513", "needs two hosts");
 
   private static Map<String, List<Method>> testsByRule() {
