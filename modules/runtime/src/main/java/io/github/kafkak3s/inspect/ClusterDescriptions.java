@@ -41,7 +41,7 @@ final class ClusterDescriptions {
    * Limits each DescribeConfigs request, because Kafka returns every property of each topic and a
    * single response for all topics could fill the heap.
    */
-  private static final int TOPICS_PER_REQUEST = 200;
+  private static final int TOPICS_PER_REQUEST = 1_000;
 
   private static final PartitionReassignment NOT_MOVING =
       new PartitionReassignment(List.of(), List.of(), List.of());
@@ -64,6 +64,8 @@ final class ClusterDescriptions {
   }
 
   Object describeFeatures() throws ExecutionException, InterruptedException {
+    // Connect first, because the first TLS handshake on a busy CPU can use up the short timeout.
+    runningBrokers();
     return admin
         .describeFeatures(new DescribeFeaturesOptions().timeoutMs(SHORT_TIMEOUT_MILLIS))
         .featureMetadata()
@@ -191,8 +193,12 @@ final class ClusterDescriptions {
       ConfigSource source = broker.isEmpty()
           ? ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
           : ConfigSource.DYNAMIC_BROKER_CONFIG;
-      Config config = resultOrEmpty(answers.get(broker)).orElse(new Config(List.of()));
-      valuesFrom(source, config)
+      Optional<Config> config = resultOrEmpty(answers.get(broker));
+      if (config.isEmpty()) {
+        settings.add(unanswered(broker));
+        continue;
+      }
+      valuesFrom(source, config.get())
           .forEach((name, value) ->
               settings.add(Map.of("broker", broker, "name", name, "value", value)));
     }
@@ -220,11 +226,16 @@ final class ClusterDescriptions {
         .descriptions();
     List<Object> brokers = new ArrayList<>();
     for (int id : ids) {
-      resultOrEmpty(answers.get(id))
-          .ifPresent(
-              disks -> brokers.add(Map.of("broker", id, "disks", describeDisks(disks.values()))));
+      brokers.add(resultOrEmpty(answers.get(id))
+          .<Object>map(disks -> Map.of("broker", id, "disks", describeDisks(disks.values())))
+          .orElse(unanswered(Integer.toString(id))));
     }
     return brokers;
+  }
+
+  /** Returns the item that marks a section as incomplete, because a running broker is missing. */
+  private static Object unanswered(String broker) {
+    return Map.of("unanswered", broker);
   }
 
   private static List<Object> describeDisks(Collection<LogDirDescription> disks) {

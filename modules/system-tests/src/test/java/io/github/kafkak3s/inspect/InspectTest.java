@@ -34,10 +34,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class InspectTest {
   /** More topics than fit into one DescribeConfigs request. */
-  private static final int BULK_TOPICS = 201;
+  private static final int BULK_TOPICS = 1_001;
 
   private static final String PASSWORD_PROPERTY = "listener.name.plaintext.ssl.key.password";
   private static final String API_SERVER_HOSTS_ENTRY = "127.0.0.1 kubernetes.default.svc\n";
@@ -135,10 +139,17 @@ class InspectTest {
   }
 
   @Test
-  void describesConfigsOfTopicsBeyondFirstRequest() throws Exception {
+  void needsOneMoreRequestForAThousandTopicsAndAHundredUsers() throws Exception {
+    long before = countRequests();
     cluster.createTopics(IntStream.range(0, BULK_TOPICS)
         .mapToObj(i -> new NewTopic("bulk" + i, 1, (short) 1))
         .toList());
+    setQuotasOfHundredUsers(1e6);
+    try {
+      assertEquals(before + 1, countRequests());
+    } finally {
+      setQuotasOfHundredUsers(null);
+    }
     assertEquals(
         BULK_TOPICS,
         topics().configs().keySet().stream()
@@ -227,6 +238,35 @@ class InspectTest {
     startProgram(API_SERVER_HOSTS_ENTRY, "bootstrap.servers=" + cluster.address(1));
     program.getOutputStream().close();
     assertEquals(Quorum.UNKNOWN, parse(awaitExit(3)).quorum());
+  }
+
+  /** Returns the number of requests that the client sends for the topics and the users. */
+  private static long countRequests() throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.address(0)))) {
+      admin.describeCluster().nodes().get();
+      Metric requests = admin.metrics().values().stream()
+          .filter(each -> each.metricName().name().equals("request-total"))
+          .filter(each -> each.metricName().group().equals("admin-client-metrics"))
+          .findFirst()
+          .orElseThrow();
+      double start = (double) requests.metricValue();
+      new ClusterDescriptions(admin).describeTopics();
+      new UserDescriptions(admin).describeUsers();
+      return Math.round((double) requests.metricValue() - start);
+    }
+  }
+
+  /** A null rate removes the quotas. */
+  private static void setQuotasOfHundredUsers(Double rate) throws Exception {
+    List<ClientQuotaAlteration> quotas = IntStream.range(0, 100)
+        .mapToObj(i -> new ClientQuotaAlteration(
+            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "user" + i)),
+            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", rate))))
+        .toList();
+    cluster.admin().alterClientQuotas(quotas).all().get();
+    Polling.until(
+        new UserDescriptions(cluster.admin())::describeUsers,
+        users -> users.isEmpty() == (rate == null));
   }
 
   private static void setBrokerConfig(String broker, String name, String value) throws Exception {

@@ -34,7 +34,8 @@ public interface ClusterQueries {
 
   /**
    * Returns which of the given objects exist, as {@code kind.group/name} lines in the format of
-   * {@code kubectl get -o name}. The result contains an error if that cannot be determined.
+   * {@code kubectl get -o name}. The result can include other objects of the kind. It contains an
+   * error if the query has failed.
    *
    * @param namespace the namespace of the objects; empty for the default namespace
    * @param names the objects to look for, as {@code kind.group/name}; all must be of the same kind

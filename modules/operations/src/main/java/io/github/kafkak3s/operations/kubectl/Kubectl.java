@@ -209,12 +209,24 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult findExistingObjects(String inNamespace, List<String> names) {
+    if (names.size() > 1) {
+      // kubectl sends one request for each name. Listing the kind requires the list permission.
+      String kind = names.get(0).substring(0, names.get(0).indexOf('/'));
+      QueryResult all = queryNames(inNamespace, List.of(kind));
+      if (all.error().isEmpty()) {
+        return all;
+      }
+    }
+    return queryNames(inNamespace, names);
+  }
+
+  private QueryResult queryNames(String inNamespace, List<String> resources) {
     List<String> arguments = new ArrayList<>(List.of("--ignore-not-found", "-o", "name"));
     if (!inNamespace.isEmpty()) {
       arguments.add("--namespace=" + inNamespace);
     }
     arguments.add("--");
-    arguments.addAll(names);
+    arguments.addAll(resources);
     return runGetCommand(arguments.toArray(String[]::new));
   }
 

@@ -45,7 +45,7 @@ class AddedFieldsTest {
   void reportsFieldThatChangesAccessOrSelection(String change, String field) throws Exception {
     String output = messages("changes: {" + change + "}");
     assertTrue(output.contains("\"" + field + "\""), output);
-    assertFalse(output.contains("is healthy"), output);
+    assertFalse(output.contains("No problem was found"), output);
   }
 
   @Test
@@ -62,7 +62,7 @@ class AddedFieldsTest {
           NetworkPolicy/kafka spec/ingress/0/ports/0/protocol: TCP
           Service/kafka-bootstrap spec/sessionAffinity: None
         """);
-    assertTrue(output.contains("is healthy"), output);
+    assertTrue(output.contains("No problem was found"), output);
   }
 
   @Test

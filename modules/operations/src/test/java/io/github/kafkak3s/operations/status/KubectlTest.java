@@ -21,6 +21,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +97,42 @@ class KubectlTest {
         "Cluster kafka/kafka in context lab: clients can write. 3 of 3 pods are ready",
         liveLines.get(0));
     assertEquals(savedLines.subList(1, savedLines.size()), liveLines.subList(1, liveLines.size()));
+  }
+
+  @Test
+  void sendsTheSameQueriesForManyTopicsAndUsers() throws Exception {
+    assertEquals(callsWithTopicsAndUsers(2), callsWithTopicsAndUsers(100));
+  }
+
+  private List<String> callsWithTopicsAndUsers(int count) throws Exception {
+    String entries =
+        IntStream.range(0, count).mapToObj(i -> "n" + i + ": @").collect(Collectors.joining(", "));
+    CommittedManifests committed = ScaledBundles.compileWith(
+        """
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        topics: {%s}
+        users: {%s}
+        """.formatted(entries.replace("@", "{}"), entries.replace("@", "{reads: [n0]}"))
+            .indent(2));
+    Files.deleteIfExists(directory.resolve("calls"));
+    Status.queryAndDiagnose(committed, createKubectlForState("state: well", committed), line -> {});
+    return Files.readAllLines(directory.resolve("calls")).stream().sorted().toList();
+  }
+
+  @Test
+  void listsKindInsteadOfGettingEachObjectIfPermitted() throws Exception {
+    Kubectl kubectl = createFakeKubectl("""
+        #!/bin/sh
+        case $* in *" -- denied") exit 1 ;; *) echo "$*" ;; esac
+        """, SimulatedStates.loadCommittedManifests("smallest"));
+
+    assertTrue(
+        kubectl.findExistingObjects("", List.of("a.b/x", "a.b/y")).text().endsWith(" -- a.b\n"));
+    assertTrue(kubectl
+        .findExistingObjects("", List.of("denied/x", "denied/y"))
+        .text()
+        .endsWith(" -- denied/x denied/y\n"));
   }
 
   @Test

@@ -71,6 +71,22 @@ class TopicsAndUsersTest {
     assertFalse(output.contains("the cluster matches"), output);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "logDirs: failed",
+        "logDirs: [{unanswered: '1'}]",
+        "dynamicConfigs: [{unanswered: '1'}]",
+        "dynamicConfigs: [{unanswered: ''}]"
+      })
+  void isNotHealthyIfABrokerHasNotAnswered(String section) throws Exception {
+    String output = messages(
+        declared, kafka(ORDERS, SHOP).replace("inspect: {", "inspect: {" + section + ", "));
+
+    assertContains("Not checked: broker settings and disks", output);
+    assertFalse(output.contains("healthy"), output);
+  }
+
   @Test
   void staleReportIsAWarningAndExplainsNothing() throws Exception {
     String stale =

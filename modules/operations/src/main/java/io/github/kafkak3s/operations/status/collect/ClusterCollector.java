@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.collect;
 
+import io.github.kafkak3s.core.diagnostics.Memoized;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.operations.kubectl.Background;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
@@ -94,7 +95,9 @@ public final class ClusterCollector {
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),
             Background.run(() -> queryProvisionerReport(committed, queries, live)),
             usage,
-            brokenLinks),
+            brokenLinks,
+            new Memoized<>(queries::secretNames),
+            new Memoized<>(queries::certificateRequestsAndIssuers)),
         time,
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Collects the details of a cluster from live or saved kubectl output. */
 record DetailQueries(
@@ -33,7 +34,9 @@ record DetailQueries(
     CompletableFuture<MountedCertificates> certificates,
     CompletableFuture<Optional<ProvisionerReport>> provisionerReport,
     Map<String, CompletableFuture<NodeUsage>> usageByPod,
-    CompletableFuture<List<Link>> brokenLinks)
+    CompletableFuture<List<Link>> brokenLinks,
+    Supplier<QueryResult> secretNames,
+    Supplier<QueryResult> issuance)
     implements ClusterDetails {
   @Override
   public MountedCertificates certificateFiles() {
@@ -68,7 +71,7 @@ record DetailQueries(
 
   @Override
   public boolean hasSecret(String name) {
-    return queries.secretNames().text().lines().anyMatch(line -> line.startsWith(name + " "));
+    return secretNames.get().text().lines().anyMatch(line -> line.startsWith(name + " "));
   }
 
   @Override
@@ -79,7 +82,7 @@ record DetailQueries(
 
   @Override
   public Listing certificateRequestsAndIssuers() {
-    return toListing("the list of issuers", queries.certificateRequestsAndIssuers());
+    return toListing("the list of issuers", issuance.get());
   }
 
   @Override

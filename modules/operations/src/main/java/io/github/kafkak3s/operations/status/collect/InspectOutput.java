@@ -70,7 +70,21 @@ final class InspectOutput {
   }
 
   private List<YamlNode> items(String section) {
-    return sections.containsKey(section) ? sections.get(section).itemsAt("data") : List.of();
+    if (!sections.containsKey(section)) {
+      return List.of();
+    }
+    return sections.get(section).itemsAt("data").stream()
+        .filter(InspectOutput::isAnswer)
+        .toList();
+  }
+
+  private boolean isComplete(String section) {
+    return sections.containsKey(section)
+        && sections.get(section).itemsAt("data").stream().allMatch(InspectOutput::isAnswer);
+  }
+
+  private static boolean isAnswer(YamlNode item) {
+    return item.at("unanswered") == null;
   }
 
   private KafkaAnswers.Failures failures() {
@@ -133,7 +147,9 @@ final class InspectOutput {
           broker.itemsAt("disks").stream().map(InspectOutput::toDisk).toList());
     }
     Brokers brokers = Brokers.of(registered, settings, new LogDirs(disks));
-    return sections.keySet().containsAll(BROKER_SECTIONS) ? brokers : brokers.withFailedQuery();
+    return BROKER_SECTIONS.stream().allMatch(this::isComplete)
+        ? brokers
+        : brokers.withFailedQuery();
   }
 
   private static LogDirs.Disk toDisk(YamlNode disk) {

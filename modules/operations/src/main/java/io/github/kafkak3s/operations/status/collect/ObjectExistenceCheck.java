@@ -75,12 +75,13 @@ public record ObjectExistenceCheck(List<K8sObject> missing, Set<String> unknownK
           first.namespace(),
           objects.stream().map(ObjectExistenceCheck::kubectlNameOf).toList());
     }
+    if (!K8sObject.mayBeSameNamespace(first.namespace(), context.committed().namespace())) {
+      return QueryResult.failure("not listed");
+    }
     // List Secrets as a table, because kubectl fetches a Secret's content for other output formats,
     // even to print only its name.
     QueryResult table = queries.secretNames();
     return table.isEmpty()
-            || !K8sObject.mayBeSameNamespace(
-                first.namespace(), context.committed().namespace())
         ? QueryResult.failure("not listed")
         : new QueryResult(table.text().replaceAll("(?m)^(\\S+).*", "secret/$1"), table.error());
   }

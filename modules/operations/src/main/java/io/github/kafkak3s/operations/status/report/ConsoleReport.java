@@ -72,10 +72,10 @@ public record ConsoleReport(StatusContext context) {
       match += ". These kinds could not be compared: "
           + NameLists.joinNames(List.copyOf(drift.unknownKinds()));
     }
-    if (context.kafka().leader().isEmpty()) {
-      return "No problem was found. All pods are ready, " + match;
-    }
-    return name + " is healthy. All pods are ready, "
+    boolean isComplete = context.kafka().leader().isPresent()
+        && provisioning.unchecked().isEmpty()
+        && drift.unknownKinds().isEmpty();
+    return (isComplete ? name + " is healthy" : "No problem was found") + ". All pods are ready, "
         + (context.kafka().partitions().isEmpty() ? "" : "all partitions are in sync, ") + match;
   }
 
