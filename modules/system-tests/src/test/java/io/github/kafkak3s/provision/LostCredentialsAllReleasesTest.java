@@ -24,7 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -146,8 +145,9 @@ class LostCredentialsAllReleasesTest {
     pod.start();
     Instant restart = Instant.now();
     restartBroker();
-    pod.run()
-        .awaitLine("restore the passwords of users " + String.join(", ", new TreeSet<>(declared)));
+    for (String user : declared) {
+      pod.run().awaitLine("restore the password of user " + user);
+    }
     System.out.println("Time from the restart until all passwords are back: "
         + Duration.between(restart, Instant.now()).toSeconds() + " s");
     for (String user : declared) {

@@ -127,7 +127,10 @@ final class ProvisionUserCases {
         dynamicTest(
             "revokes the password, ACLs and quotas of an absent user", this::deletesAbsentUser),
         dynamicTest("leaves third-party users, ACLs and quotas alone", this::keepsThirdPartyUser),
-        dynamicTest("refuses an unknown operation", this::refusesUnknownOperation));
+        dynamicTest("refuses an unknown operation", this::refusesUnknownOperation),
+        dynamicTest(
+            "applies the rest of a batch that has rejected entries",
+            this::isolatesRejectedEntries));
   }
 
   private Stream<DynamicTest> remainingCases() {
@@ -144,6 +147,7 @@ final class ProvisionUserCases {
             this::rejectsEmptyOrNonPrintablePasswords),
         dynamicTest("sets passwords when a topic fails", this::continuesAfterRejectedTopicConfig),
         dynamicTest("tolerates a concurrent run", this::toleratesConcurrentRun),
+        dynamicTest("exceeds the records of one controller operation", this::changesManyAcls),
         dynamicTest("creates a hundred topics", this::createsManyTopics),
         dynamicTest("leaks no password", this::leaksNoPassword),
         dynamicTest("identifies users by certificate", this::identifiesUsersByCertificate));
@@ -504,6 +508,41 @@ final class ProvisionUserCases {
     one.awaitExit(0);
     other.awaitExit(0);
     assertEquals(List.of(SUCCESS_MESSAGE), runExpectingExitCode(0, state));
+  }
+
+  private void isolatesRejectedEntries() throws Exception {
+    declarePassword("sound", "sound");
+    declarePassword("unsound", "unsound");
+
+    List<String> output = runExpectingExitCode(
+        EXIT_INVALID_STATE,
+        "topic batch.a",
+        "topic batch.huge partitions=20000",
+        "topic batch.invalid retention.ms=x",
+        "topic batch.twin",
+        "topic batch_twin",
+        "user unsound producer_byte_rate=1.5",
+        "user sound producer_byte_rate=1000");
+
+    assertEquals(
+        List.of(
+            "create topic batch.a",
+            "create topic batch.twin",
+            "user sound: producer_byte_rate=1000"),
+        output.subList(0, 3));
+    assertEquals(
+        4, output.stream().filter(line -> line.startsWith("failed: ")).count(), output::toString);
+  }
+
+  private void changesManyAcls() throws Exception {
+    declarePassword("wide", "wide");
+    List<String> state = new ArrayList<>(List.of("user wide"));
+    for (int i = 0; i < 10_001; i++) {
+      state.add("allow wide read topic wide-" + i);
+    }
+
+    assertEquals(10_003, runExpectingExitCode(0, state.toArray(String[]::new)).size());
+    assertEquals(10_002, runExpectingExitCode(0, "user wide").size());
   }
 
   private void createsManyTopics() throws Exception {

@@ -80,7 +80,8 @@ final class WatchCases {
         inNewPod("deletes an absent topic only once", this::keepsReappearedTopic),
         inNewPod("only revokes access and sets passwords while paused", this::pausesCorrections),
         inNewPod("writes and logs nothing in passes without a difference", this::staysQuiet),
-        inNewPod("revokes undeclared users only on request", this::revokesUndeclaredUsers));
+        inNewPod("revokes undeclared users only on request", this::revokesUndeclaredUsers),
+        inNewPod("sets a password before it has verified all others", this::spreadsVerification));
   }
 
   private DynamicTest inNewPod(String name, Executable test) {
@@ -122,6 +123,33 @@ final class WatchCases {
     assertEquals(List.of(), aclsOf("intern"));
     assertTrue(topicExists("unrelated"));
     assertFalse(topicExists("lost"));
+  }
+
+  private void spreadsVerification() throws Exception {
+    String[] users = new String[25];
+    for (int i = 0; i < users.length; i++) {
+      users[i] = "user crowd" + (10 + i);
+      pod.writePassword("crowd" + (10 + i), "first");
+    }
+    pod.declare(users);
+    pod.awaitItems();
+    pod.stopContainer();
+    // Only authentication can detect a manual password with the provisioner's iteration count.
+    ScramCredentialInfo disguise =
+        new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, CredentialMark.DECLARED);
+    admin
+        .alterUserScramCredentials(
+            List.of(new UserScramCredentialUpsertion("crowd33", disguise, "by hand")))
+        .all()
+        .get();
+    pod.writePassword("crowd34", "second");
+
+    pod.start();
+
+    pod.awaitItems("crowd33 manual-password");
+    assertEquals(
+        List.of("set the password of user crowd34", Provision.APPLIED_MESSAGE),
+        pod.run().lines().subList(0, 2));
   }
 
   private void followsSecret() throws Exception {

@@ -160,6 +160,7 @@ public record OutdatedParts(Cluster cluster) {
           ACCESS_ALERT,
           REVOCATIONS_WHILE_PAUSED,
           NAME_SECTIONS,
+          BATCHED_CHANGES,
           SIMULTANEOUS_BACKUPS,
           SPLIT_BACKUP_SETTINGS,
           BACKUP_VERIFICATION,

@@ -289,6 +289,8 @@ public enum Feature {
   /** The provisioner supports every field of kafka.yaml, so that no edit requires an upgrade. */
   ALL_PROVISIONED_FIELDS(provisioner(ProgramVersion.REMEMBERED_PEERS)),
 
+  BATCHED_CHANGES(
+      provisioner(ProgramVersion.BATCHED_CHANGES).effect("sends its changes in batches")),
   SIMULTANEOUS_BACKUPS(
       backup(ProgramVersion.ONE_PASS).effect("backs up all brokers at the same time")),
   BACKUP_VERIFICATION(backup(ProgramVersion.ONE_PASS).effect("verifies the backups every night")),

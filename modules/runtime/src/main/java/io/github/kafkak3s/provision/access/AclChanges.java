@@ -6,6 +6,7 @@ import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -167,11 +168,7 @@ final class AclChanges {
   }
 
   private void create(Stage stage, AclBinding acl) {
-    changes.add(
-        users.subjectOf(userOf(acl)),
-        stage,
-        describe(acl),
-        () -> admin.createAcls(List.of(acl)).all());
+    changes.add(users.subjectOf(userOf(acl)), stage, describe(acl), Writes.createAcl(admin, acl));
   }
 
   private void delete(Stage stage, AclBinding acl) {
@@ -179,7 +176,7 @@ final class AclChanges {
         users.subjectOf(userOf(acl)),
         stage,
         "no longer " + describe(acl),
-        () -> admin.deleteAcls(List.of(acl.toFilter())).all().thenApply(deleted -> null));
+        Writes.deleteAcl(admin, acl));
   }
 
   private static String userOf(AclBinding acl) {

@@ -2,7 +2,6 @@ package io.github.kafkak3s.provision.access;
 
 import io.github.kafkak3s.program.admin.Connection;
 import io.github.kafkak3s.program.memory.CredentialMark;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -17,11 +16,18 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
  */
 final class PasswordVerifier {
 
+  /**
+   * Spreads the work of a new pod over its passes, so that it delays no change and no readiness.
+   */
+  private static final int VERIFICATIONS_PER_PASS = 10;
+
   private final String servers;
   private final Properties client;
 
   /** The verified iteration count and password of each user, oldest verification first. */
   private final Map<String, Map.Entry<Integer, String>> verified = new LinkedHashMap<>();
+
+  private int verifiedInPass;
 
   /**
    * Creates an instance that has verified no password yet.
@@ -38,8 +44,17 @@ final class PasswordVerifier {
     return servers;
   }
 
-  void expireOldestResult() {
+  void startPass() {
+    verifiedInPass = 0;
     verified.keySet().stream().findFirst().ifPresent(verified::remove);
+  }
+
+  /**
+   * Returns whether routine verifications should wait for the next pass. Rejected passwords do not
+   * count, because every pass tries them again, and would never reach the other users.
+   */
+  boolean hasReachedLimit() {
+    return verifiedInPass >= VERIFICATIONS_PER_PASS;
   }
 
   boolean verify(String name, int iterations, String password)
@@ -52,15 +67,13 @@ final class PasswordVerifier {
       return false;
     }
     verified.put(name, Map.entry(iterations, password));
+    verifiedInPass++;
     return true;
   }
 
-  /**
-   * The passwords of one request reach each broker together, so checking one password is enough.
-   */
-  boolean verifyRequest(Map<String, String> passwords)
+  /** Passwords reach each broker in the order of writing, so checking the last user is enough. */
+  boolean verifyBatch(Map<String, String> passwords, String last)
       throws ExecutionException, InterruptedException {
-    String last = Collections.max(passwords.keySet());
     if (!canAuthenticate(last, passwords.get(last))) {
       return false;
     }

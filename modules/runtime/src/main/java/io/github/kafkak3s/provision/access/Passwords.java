@@ -4,22 +4,21 @@ import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.program.memory.CredentialMark;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import io.github.kafkak3s.provision.changes.ChangeSet.PropagationCheck;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 
@@ -48,10 +47,16 @@ public final class Passwords {
     this.reader = reader;
   }
 
-  void compare(
-      Admin admin, ChangeSet changes, List<Item> users, Credentials credentials, UserMemory memory)
+  /** Sets the new and the lost passwords, and only then verifies the others, which is slow. */
+  void apply(
+      Admin admin,
+      ChangeSet changes,
+      List<Item> users,
+      Credentials credentials,
+      UserMemory memory,
+      Log log)
       throws InterruptedException {
-    verifier.expireOldestResult();
+    verifier.startPass();
     Pass pass = new Pass(admin, changes, credentials, memory);
     for (Item user : users) {
       Optional<String> password = files.declaredPassword(user.name(), changes);
@@ -59,8 +64,9 @@ public final class Passwords {
         pass.compare(user.name(), password.get());
       }
     }
-    pass.set(Stage.PASSWORDS, "set", pass.changed);
-    pass.set(Stage.RESTORE_PASSWORDS, "restore", pass.damaged);
+    changes.apply(log);
+    pass.verifyUnchanged();
+    changes.apply(log);
   }
 
   private final class Pass {
@@ -68,8 +74,9 @@ public final class Passwords {
     private final ChangeSet changes;
     private final Credentials credentials;
     private final UserMemory memory;
-    private final Map<String, String> changed = new TreeMap<>();
-    private final Map<String, String> damaged = new TreeMap<>();
+    private final Map<String, String> unchanged = new LinkedHashMap<>();
+    private final Map<String, String> written = new LinkedHashMap<>();
+    private final PropagationCheck check = this::confirm;
     private boolean isReachable = true;
 
     Pass(Admin admin, ChangeSet changes, Credentials credentials, UserMemory memory) {
@@ -79,23 +86,22 @@ public final class Passwords {
       this.memory = memory;
     }
 
-    void compare(String name, String password) throws InterruptedException {
+    void compare(String name, String password) {
       if (memory.hasSecretChanged(name, files.fingerprint(name, password))) {
-        changed.put(name, password);
+        set(Stage.PASSWORDS, "set", name, password);
         return;
       }
       int recorded = memory.recordedIterations(name);
       remember(name, password, recorded);
       Set<Integer> counts = Set.copyOf(credentials.iterations(name));
-      boolean looksManual = memory.looksManual(name, counts);
       if (counts.size() > 1) {
         changes.report(
             Subject.user(name),
             Code.RETRYING,
             "the password of user " + name + " has not reached all brokers");
       } else if (credentials.isOnAllBrokers(name) && !counts.contains(CredentialMark.REVOKED)) {
-        verify(name, password, counts.iterator().next(), looksManual);
-      } else if (looksManual) {
+        unchanged.put(name, password);
+      } else if (memory.looksManual(name, counts)) {
         keepManualPassword(name, password);
       } else if (changes.isPaused() && counts.isEmpty()) {
         changes.report(Subject.user(name), Code.PAUSED, "restore the password of user " + name);
@@ -104,15 +110,23 @@ public final class Passwords {
       }
     }
 
-    private void verify(String name, String password, int count, boolean looksManual)
-        throws InterruptedException {
-      if (!isReachable) {
+    void verifyUnchanged() throws InterruptedException {
+      for (Map.Entry<String, String> user : unchanged.entrySet()) {
+        verify(user.getKey(), user.getValue());
+      }
+    }
+
+    private void verify(String name, String password) throws InterruptedException {
+      int count = credentials.iterations(name).get(0);
+      // Verifying a credential that has worked before can lead to a report, but never to a change.
+      boolean canWait = count == memory.recordedIterations(name);
+      if (!isReachable || (canWait && verifier.hasReachedLimit())) {
         return;
       }
       try {
         if (verifier.verify(name, count, password)) {
           remember(name, password, count);
-        } else if (looksManual) {
+        } else if (memory.looksManual(name, Set.of(count))) {
           keepManualPassword(name, password);
         } else if (count != memory.recordedIterations(name)) {
           // Another provisioner has set the password from an outdated Secret.
@@ -133,9 +147,9 @@ public final class Passwords {
 
     private void restore(String name, String password) {
       if (memory.recordedIterations(name) == UserMemory.UNVERIFIED) {
-        changed.put(name, password);
+        set(Stage.PASSWORDS, "set", name, password);
       } else {
-        damaged.put(name, password);
+        set(Stage.RESTORE_PASSWORDS, "restore", name, password);
       }
     }
 
@@ -156,30 +170,24 @@ public final class Passwords {
       memory.recordPassword(name, files.fingerprint(name, password), iterations);
     }
 
-    void set(Stage stage, String verb, Map<String, String> passwords) {
-      if (passwords.isEmpty()) {
-        return;
-      }
-      List<UserScramCredentialAlteration> alterations = new ArrayList<>();
-      passwords.forEach((name, password) ->
-          alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
-      changes.add(
-          passwords.keySet().stream().map(Subject::user).collect(Collectors.toList()),
+    private void set(Stage stage, String verb, String name, String password) {
+      written.put(name, password);
+      changes.addChecked(
+          Subject.user(name),
           stage,
-          verb
-              + (passwords.size() == 1 ? " the password of user " : " the passwords of users ")
-              + String.join(", ", passwords.keySet()),
-          () -> admin.alterUserScramCredentials(alterations).all(),
-          () -> confirm(passwords));
+          verb + " the password of user " + name,
+          Writes.setPassword(admin, new UserScramCredentialUpsertion(name, SCRAM, password)),
+          check);
     }
 
     /** Records passwords that the controller has accepted, and returns whether they work yet. */
-    private boolean confirm(Map<String, String> passwords)
-        throws ExecutionException, InterruptedException {
+    private boolean confirm(List<Subject> users) throws ExecutionException, InterruptedException {
+      Map<String, String> passwords = new LinkedHashMap<>();
+      users.forEach(user -> passwords.put(user.name(), written.get(user.name())));
       passwords.forEach((name, password) -> remember(name, password, CredentialMark.DECLARED));
       Credentials current = reader.read(admin);
       return passwords.keySet().stream().allMatch(current::isOnAllBrokers)
-          && verifier.verifyRequest(passwords);
+          && verifier.verifyBatch(passwords, users.get(users.size() - 1).name());
     }
   }
 }

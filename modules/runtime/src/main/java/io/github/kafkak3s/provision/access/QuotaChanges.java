@@ -8,6 +8,7 @@ import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.math.BigDecimal;
 import java.net.URLDecoder;
 import java.util.ArrayList;
@@ -252,9 +253,7 @@ final class QuotaChanges {
           user,
           stage,
           "user " + user.name() + ": " + String.join(", ", differences),
-          () -> admin
-              .alterClientQuotas(List.of(new ClientQuotaAlteration(entity, operations)))
-              .all());
+          Writes.alterQuotas(admin, new ClientQuotaAlteration(entity, operations)));
     }
   }
 

@@ -10,6 +10,8 @@ import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Write;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +25,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.apache.kafka.common.KafkaFuture;
 
 /**
  * Compares the users' credentials, ACLs and quotas with the cluster. An instance serves one pass.
@@ -86,7 +87,7 @@ public final class UserChanges {
 
   /**
    * Replaces a user's passwords with random passwords. A deletion could make Kafka nodes lose all
-   * {@link Credentials}. Kafka accepts only one mechanism per user and request.
+   * {@link Credentials}.
    */
   private void overwritePasswords(String user) {
     memory.recordRevocation(user, credentials.iterations(user));
@@ -94,13 +95,12 @@ public final class UserChanges {
         users.subjectOf(user),
         Stage.REVOKE,
         "revoke the password of user " + user,
-        () -> KafkaFuture.allOf(credentials.activeMechanisms(user).stream()
+        credentials.activeMechanisms(user).stream()
             .map(mechanism -> new ScramCredentialInfo(mechanism, CredentialMark.REVOKED))
             .map(info ->
                 new UserScramCredentialUpsertion(user, info, UUID.randomUUID().toString()))
-            .map(
-                upsertion -> admin.alterUserScramCredentials(List.of(upsertion)).all())
-            .toArray(KafkaFuture[]::new)));
+            .map(upsertion -> Writes.setPassword(admin, upsertion))
+            .toArray(Write<?>[]::new));
   }
 
   /**
@@ -119,8 +119,7 @@ public final class UserChanges {
     acls.addGrants(names);
     changes.apply(log);
     if (passwords.isPresent()) {
-      passwords.get().compare(admin, changes, admitted, credentials, memory);
-      changes.apply(log);
+      passwords.get().apply(admin, changes, admitted, credentials, memory, log);
     }
     // Restrictions are lifted last, when the previous password no longer works.
     acls.liftDenyRules(names::contains);

@@ -2,18 +2,18 @@ package io.github.kafkak3s.provision.changes;
 
 import io.github.kafkak3s.program.admin.Log;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -67,30 +67,31 @@ public final class ChangeSet {
     }
   }
 
-  /** Checks whether a change that the controller has accepted has reached the brokers. */
+  /** Checks whether changes that the controller has accepted have reached the brokers. */
   public interface PropagationCheck {
-    boolean hasPropagated() throws ExecutionException, InterruptedException;
+    /** Checks the accepted changes of one batch, whose subjects are in the order of writing. */
+    boolean hasPropagated(List<Subject> subjects) throws ExecutionException, InterruptedException;
   }
 
   private static final class Change {
-    private final List<Subject> subjects;
+    private final Subject subject;
     private final Stage stage;
     private final String description;
-    private final Supplier<KafkaFuture<Void>> request;
+    private final List<Write<?>> writes;
 
     /** Null if the controller's response is sufficient. */
     private final PropagationCheck check;
 
     private Change(
-        List<Subject> subjects,
+        Subject subject,
         Stage stage,
         String description,
-        Supplier<KafkaFuture<Void>> request,
+        List<Write<?>> writes,
         PropagationCheck check) {
-      this.subjects = subjects;
+      this.subject = subject;
       this.stage = stage;
       this.description = description;
-      this.request = request;
+      this.writes = writes;
       this.check = check;
     }
   }
@@ -98,9 +99,6 @@ public final class ChangeSet {
   private static final long FIRST_POLL_MILLIS = 25;
   private static final long LONGEST_POLL_MILLIS = 1_000;
   private static final int MAX_PROPAGATION_CHECKS = 35;
-
-  /** The limit keeps requests from timing out while they are queued in the client. */
-  private static final int MAX_CONCURRENT_REQUESTS = 50;
 
   private final boolean isPaused;
   private final List<Change> pending = new ArrayList<>();
@@ -125,24 +123,23 @@ public final class ChangeSet {
    *
    * @param description the line that is logged when the change is done
    */
-  public void add(
-      Subject subject, Stage stage, String description, Supplier<KafkaFuture<Void>> request) {
-    add(List.of(subject), stage, description, request, null);
+  public void add(Subject subject, Stage stage, String description, Write<?>... writes) {
+    enqueue(new Change(subject, stage, description, List.of(writes), null));
   }
 
-  /** Adds a change that is considered complete only once it has propagated to the brokers. */
-  public void add(
-      List<Subject> subjects,
-      Stage stage,
-      String description,
-      Supplier<KafkaFuture<Void>> request,
-      PropagationCheck check) {
-    Change change = new Change(subjects, stage, description, request, check);
-    subjects.forEach(
-        subject -> open.computeIfAbsent(subject, key -> new ArrayList<>()).add(change));
-    if (isPaused && !stage.isProtective()) {
+  /**
+   * Adds a change that is complete only once it has propagated to the brokers. Changes with the
+   * same check are checked together.
+   */
+  public void addChecked(
+      Subject subject, Stage stage, String description, Write<?> write, PropagationCheck check) {
+    enqueue(new Change(subject, stage, description, List.of(write), check));
+  }
 
-      report(change, Code.PAUSED, description);
+  private void enqueue(Change change) {
+    open.computeIfAbsent(change.subject, key -> new ArrayList<>()).add(change);
+    if (isPaused && !change.stage.isProtective()) {
+      report(change, Code.PAUSED, change.description);
     } else {
       pending.add(change);
     }
@@ -159,9 +156,7 @@ public final class ChangeSet {
   }
 
   private void report(Change change, Code code, String message) {
-    boolean isRevocation = change.stage.isRevocation();
-    change.subjects.forEach(
-        subject -> unapplied.add(new Unapplied(subject, code, message, isRevocation)));
+    unapplied.add(new Unapplied(change.subject, code, message, change.stage.isRevocation()));
   }
 
   /** Returns whether a change of the subject is pending or paused, or has failed. */
@@ -192,7 +187,7 @@ public final class ChangeSet {
       applyStage(
           pending.stream()
               .filter(change -> change.stage == stage)
-              .filter(change -> isUnconditional || Collections.disjoint(failed, change.subjects))
+              .filter(change -> isUnconditional || !failed.contains(change.subject))
               .collect(Collectors.toList()),
           log);
     }
@@ -200,44 +195,53 @@ public final class ChangeSet {
   }
 
   private void applyStage(List<Change> changes, Log log) throws InterruptedException {
-    for (int start = 0; start < changes.size(); start += MAX_CONCURRENT_REQUESTS) {
-      int end = Math.min(changes.size(), start + MAX_CONCURRENT_REQUESTS);
-      if (!applyConcurrently(changes.subList(start, end), log)) {
-        changes
-            .subList(end, changes.size())
-            .forEach(change -> fail(change, new TimeoutException("Kafka does not respond")));
+    Deque<Change> remaining = new ArrayDeque<>(changes);
+    while (!remaining.isEmpty()) {
+      Batch batch = new Batch();
+      List<Change> sent = new ArrayList<>();
+      while (!remaining.isEmpty() && batch.offer(remaining.element().writes)) {
+        sent.add(remaining.remove());
+      }
+      batch.send();
+      recordResults(sent, batch, log);
+      if (batch.hasTimedOut()) {
+        remaining.forEach(change -> fail(change, new TimeoutException("Kafka does not respond")));
         return;
       }
     }
   }
 
-  /** Returns false if every request timed out. */
-  private boolean applyConcurrently(List<Change> changes, Log log) throws InterruptedException {
-    Map<Change, KafkaFuture<Void>> started = new LinkedHashMap<>();
-    changes.forEach(change -> started.put(change, change.request.get()));
-    boolean hasResponse = false;
+  private void recordResults(List<Change> changes, Batch batch, Log log)
+      throws InterruptedException {
+    Map<PropagationCheck, List<Change>> unconfirmed = new LinkedHashMap<>();
     for (Change change : changes) {
-      try {
-        started.get(change).get();
-        hasResponse = true;
-        if (change.check != null) {
-          awaitPropagation(change.check);
-        }
-        log.printLine(change.description);
-        for (Subject subject : change.subjects) {
-          open.get(subject).remove(change);
-          applied.add(new AppliedChange(subject, change.stage, change.description));
-        }
-      } catch (ExecutionException e) {
-        hasResponse |= !(e.getCause() instanceof TimeoutException);
-        fail(change, Log.causeOf(e));
+      Optional<Throwable> error = batch.firstErrorOf(change.writes);
+      if (error.isPresent()) {
+        fail(change, error.get());
+      } else if (change.check == null) {
+        complete(change, log);
+      } else {
+        unconfirmed.computeIfAbsent(change.check, key -> new ArrayList<>()).add(change);
       }
     }
-    return hasResponse;
+    for (Map.Entry<PropagationCheck, List<Change>> group : unconfirmed.entrySet()) {
+      try {
+        awaitPropagation(group.getKey(), group.getValue());
+        group.getValue().forEach(change -> complete(change, log));
+      } catch (ExecutionException e) {
+        group.getValue().forEach(change -> fail(change, Log.causeOf(e)));
+      }
+    }
+  }
+
+  private void complete(Change change, Log log) {
+    log.printLine(change.description);
+    open.get(change.subject).remove(change);
+    applied.add(new AppliedChange(change.subject, change.stage, change.description));
   }
 
   private void fail(Change change, Throwable cause) {
-    failed.addAll(change.subjects);
+    failed.add(change.subject);
     // Kafka rejects a feature level until all nodes are upgraded.
     boolean mayRetry = change.stage == Stage.FEATURES || isTemporary(cause);
     report(
@@ -251,7 +255,7 @@ public final class ChangeSet {
    * until the active controller has restarted with an authorizer, or because another client has
    * just made the same change.
    */
-  private static boolean isTemporary(Throwable cause) {
+  static boolean isTemporary(Throwable cause) {
     return cause instanceof RetriableException
         || cause instanceof InvalidReplicationFactorException
         || cause instanceof SecurityDisabledException
@@ -259,11 +263,13 @@ public final class ChangeSet {
         || cause instanceof InvalidPartitionsException;
   }
 
-  private static void awaitPropagation(PropagationCheck check)
+  private static void awaitPropagation(PropagationCheck check, List<Change> changes)
       throws ExecutionException, InterruptedException {
+    List<Subject> subjects =
+        changes.stream().map(change -> change.subject).collect(Collectors.toList());
     for (int attempt = 0; attempt < MAX_PROPAGATION_CHECKS; attempt++) {
       Thread.sleep(Math.min(LONGEST_POLL_MILLIS, FIRST_POLL_MILLIS << attempt));
-      if (check.hasPropagated()) {
+      if (check.hasPropagated(subjects)) {
         return;
       }
     }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.provision.quorum;
 
 import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.Subject;
+import io.github.kafkak3s.provision.changes.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,8 @@ public final class FeatureChanges {
           Subject.FEATURES,
           ChangeSet.Stage.FEATURES,
           "features: " + String.join(", ", differences),
-          () -> admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());
+          Write.separate(
+              () -> admin.updateFeatures(updates, new UpdateFeaturesOptions()).all()));
     }
   }
 }

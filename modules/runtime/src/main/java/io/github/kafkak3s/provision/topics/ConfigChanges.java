@@ -5,6 +5,7 @@ import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +64,7 @@ final class ConfigChanges {
     if (reasonToWait.isPresent()) {
       changes.report(subject, Code.PARTITION_OFFLINE, description + ": " + reasonToWait.get());
     } else if (!operations.isEmpty()) {
-      changes.add(
-          subject,
-          stage,
-          description,
-          () -> admin.incrementalAlterConfigs(Map.of(resource, operations)).all());
+      changes.add(subject, stage, description, Writes.alterConfig(admin, resource, operations));
     }
     return reasonToWait.isPresent();
   }

@@ -13,6 +13,7 @@ import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Writes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
@@ -113,7 +113,7 @@ public final class TopicChanges {
         Subject.topic(topic.name()),
         Stage.SET,
         "create " + topic,
-        () -> admin.createTopics(List.of(created)).all());
+        Writes.createTopic(admin, created));
   }
 
   private void comparePartitions(Item topic, int actual) {
@@ -133,9 +133,7 @@ public final class TopicChanges {
           Subject.topic(topic.name()),
           Stage.SET,
           "topic " + name + ": " + desired + " partitions (was " + actual + ")",
-          () -> admin
-              .createPartitions(Map.of(name, NewPartitions.increaseTo(desired)))
-              .all());
+          Writes.increasePartitions(admin, name, desired));
     }
   }
 

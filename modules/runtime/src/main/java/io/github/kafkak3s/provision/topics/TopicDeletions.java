@@ -8,6 +8,7 @@ import io.github.kafkak3s.provision.changes.ChangeSet;
 import io.github.kafkak3s.provision.changes.ChangeSet.Stage;
 import io.github.kafkak3s.provision.changes.Subject;
 import io.github.kafkak3s.provision.changes.Unapplied.Code;
+import io.github.kafkak3s.provision.changes.Write;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,7 +69,10 @@ public final class TopicDeletions {
   /** Adds the deletions to the pass. The recorded ids must have been saved. */
   public void addChanges() {
     permitted.forEach((name, id) -> changes.add(
-        Subject.topic(name), Stage.DELETE, "delete topic " + name, () -> delete(name, id)));
+        Subject.topic(name),
+        Stage.DELETE,
+        "delete topic " + name,
+        Write.separate(() -> delete(name, id))));
   }
 
   private KafkaFuture<Void> delete(String name, Uuid id) {

@@ -96,7 +96,10 @@ class ChangeSetTest {
     addAccepted(Stage.RELAX, "remove deny rule");
     addAccepted(Stage.PASSWORDS, "set password");
     changes.add(
-        Subject.topic("shop"), Stage.SET, "create topic", () -> KafkaFuture.completedFuture(null));
+        Subject.topic("shop"),
+        Stage.SET,
+        "create topic",
+        Write.separate(() -> KafkaFuture.completedFuture(null)));
 
     assertEquals("[waiting: add deny rule: no response]", apply().toString());
     assertTrue(changes.unapplied().get(0).isRevocation());
@@ -127,12 +130,12 @@ class ChangeSetTest {
 
   @Test
   void startsNextStageOnlyAfterChangeHasPropagated() throws Exception {
-    changes.add(
-        List.of(SHOP),
+    changes.addChecked(
+        SHOP,
         Stage.PASSWORDS,
         "set password",
-        () -> KafkaFuture.completedFuture(null),
-        () -> {
+        Write.separate(() -> KafkaFuture.completedFuture(null)),
+        subjects -> {
           sent.add("check");
           return sent.size() == 2;
         });
@@ -162,9 +165,9 @@ class ChangeSetTest {
   }
 
   private void add(Stage stage, String description, KafkaFuture<Void> response) {
-    changes.add(SHOP, stage, description, () -> {
+    changes.add(SHOP, stage, description, Write.separate(() -> {
       sent.add(description);
       return response;
-    });
+    }));
   }
 }
