@@ -33,6 +33,10 @@ final class ModelBroker {
 
   boolean hasNewDiskMarker;
   boolean hasInSyncMarker;
+  boolean hasCleanShutdownFile;
+
+  /** Whether the guard could have known of a loss at the start. Catching up resets it. */
+  boolean hasStartedWithShownLoss;
 
   /** Whether the disk may have lost synced records without a trace, and has not caught up since. */
   boolean hasUndetectableLoss;
@@ -79,6 +83,8 @@ final class ModelBroker {
   void stop(Random random) {
     if (isRunning) {
       isRunning = false;
+      hasCleanShutdownFile = true;
+      hasStartedWithShownLoss = false;
       highWatermark = Math.max(start, highWatermark - random.nextInt(3));
       checkpoint = highWatermark;
     }
@@ -87,6 +93,7 @@ final class ModelBroker {
   /** Stops the broker, which loses a part of its unsynced records. */
   void losePower(Random random) {
     stop(random);
+    hasCleanShutdownFile = false;
     int kept = Math.max(start, syncedEnd);
     truncateTo(kept + random.nextInt(log.size() - kept + 1));
     syncedEnd = log.size();
@@ -123,6 +130,7 @@ final class ModelBroker {
 
   void restoreImage() {
     copyDiskFrom(image);
+    hasCleanShutdownFile = false;
     lacksStamp = writesStamps && stamp < lastReportOffset;
     hasUndetectableLoss = !showsLoss();
   }
@@ -157,6 +165,7 @@ final class ModelBroker {
   void replaceDisk() {
     deleteDirectory();
     hasNewDiskMarker = true;
+    hasCleanShutdownFile = false;
   }
 
   /** Returns the committed part of the log, which the agent publishes while the broker loads. */

@@ -35,6 +35,7 @@ final class ModelElector {
   ModelElector(ReplicationModel model, Rule rule) {
     this.model = model;
     this.rule = rule;
+    model.beforeKafkasElection = this::checkKafkasChoice;
   }
 
   static boolean productionRule(
@@ -66,7 +67,8 @@ final class ModelElector {
     // With an absent broker, the election only promises to be no worse than Kafka's.
     boolean ignoresDisk = published.stream()
         .anyMatch(log -> log.endOffset() < model.brokers.get(log.broker()).log.size());
-    electIfAllowed(published, ignoresDisk ? model.recordsMissingOn(starting.id) : Set.of());
+    boolean replacesKafkas = ignoresDisk && model.awaits(starting);
+    electIfAllowed(published, replacesKafkas ? model.recordsMissingOn(starting.id) : Set.of());
   }
 
   void electIfAllowed(List<ReplicaLog> published) throws IOException {
@@ -96,10 +98,10 @@ final class ModelElector {
     model.elect(best);
   }
 
-  /** Records the loss if Kafka is about to elect a broker that lacks records. */
-  void checkKafkasChoice(ModelBroker starting) {
-    if (model.awaits(starting)) {
-      recordLoss(Elector.KAFKA, starting.id, model.recordsMissingOn(starting.id));
+  /** Records the loss if Kafka is about to elect a broker that the guard should have held. */
+  private void checkKafkasChoice(ModelBroker chosen) {
+    if (chosen.hasStartedWithShownLoss) {
+      recordLoss(Elector.KAFKA, chosen.id, model.recordsMissingOn(chosen.id));
     }
   }
 

@@ -23,6 +23,7 @@ import org.apache.kafka.common.Uuid;
 final class OutageRun {
   /** The ways in which a run can differ from a plain power cut of a cluster that syncs. */
   enum Feature {
+    ELIGIBLE_REPLICAS,
     TWO_REPLICAS,
     NO_SYNCING,
     NO_AUTOMATIC_RECOVERY,
@@ -39,6 +40,11 @@ final class OutageRun {
   enum Promise {
     /** A loss that a file or a reachable broker shows erases nothing on the other replicas. */
     SAFETY,
+    /**
+     * With automatic recovery, Kafka's choice yields to the longer logs if they are all running
+     * before the rule's time limit.
+     */
+    HANDOVER,
     /** If no disk has lost records, each broker starts within a minute of loading its logs. */
     AVAILABILITY
   }
@@ -66,6 +72,9 @@ final class OutageRun {
   /** Whether a broker has had to wait because of lost records. */
   boolean hasHeldWithLoss;
 
+  /** Whether a starting broker has erased acknowledged records on a broker that had power. */
+  boolean hasErasedReachableRecords;
+
   private final Set<Feature> features;
   private final StartGuard guard;
   private final Random random;
@@ -73,6 +82,7 @@ final class OutageRun {
   private final List<Boot> boots = List.of(new Boot(), new Boot(), new Boot());
   private final Map<Promise, String> violations = new EnumMap<>(Promise.class);
   private final Set<Integer> offSinceElection = new HashSet<>();
+  private final Set<ModelBroker> expectedHandovers = new HashSet<>();
   private boolean hasAnyDiskLostRecords;
 
   OutageRun(Set<Feature> features, StartGuard guard, long seed) {
@@ -93,7 +103,8 @@ final class OutageRun {
   }
 
   private void addPartition(List<Integer> replicas) {
-    ReplicationModel model = new ReplicationModel(replicas, BROKERS.size(), MIN_ISR);
+    ReplicationModel model = new ReplicationModel(
+        replicas, BROKERS.size(), MIN_ISR, features.contains(Feature.ELIGIBLE_REPLICAS));
     partitions.add(new Partition(
         new TopicIdPartition(new Uuid(1, 1), partitions.size(), "orders"),
         model,
@@ -256,11 +267,15 @@ final class OutageRun {
   }
 
   private void tryToStart(int broker, int now) throws IOException {
+    onBroker(broker, ReplicationModel::register);
     Boot boot = boots.get(broker);
     List<StartingReplica> replicas = partitionsOf(broker).stream()
         .map(each -> each.model.describeStart(each.id, each.model.brokers.get(broker), guard))
         .toList();
     int waited = now - boot.loadedAt;
+    if (mayElect() && waited < StartRule.MAX_WAIT.toSeconds()) {
+      onBroker(broker, (model, replica) -> expectHandover(model, replica, now));
+    }
     StartDecision decision =
         guard.decide(replicas, queryPeers(now), Duration.ofSeconds(waited), mayElect());
     decision.lost().forEach(lost -> replicaOf(lost.id().partition(), broker).markLoss());
@@ -309,12 +324,50 @@ final class OutageRun {
   private void start(int broker, int now) {
     for (Partition partition : partitions) {
       ModelBroker replica = partition.model.brokers.get(broker);
-      if (replica.showsLoss() || isLossShownByPeer(partition.model, replica, now)) {
-        partition.elector.checkKafkasChoice(replica);
+      replica.hasStartedWithShownLoss =
+          replica.showsLoss() || isLossShownByPeer(partition.model, replica, now);
+      if (wouldErase(partition.model, replica, now)) {
+        hasErasedReachableRecords = true;
+        if (expectedHandovers.contains(replica)) {
+          violations.putIfAbsent(Promise.HANDOVER, "broker " + broker + " leads " + partition.id);
+        }
       }
       replica.hasNewDiskMarker = false;
       partition.model.start(replica);
     }
+  }
+
+  /** Returns the brokers that have power, and any record that a replica lacks. */
+  private List<ModelBroker> longerPeers(ReplicationModel model, ModelBroker replica, int now) {
+    return model.replicas.stream()
+        .filter(id -> boots.get(id).poweredAt <= now)
+        .map(model.brokers::get)
+        .filter(peer -> !replica.log.containsAll(peer.log))
+        .toList();
+  }
+
+  /** Returns whether the replica's start would erase acknowledged records of those brokers. */
+  private boolean wouldErase(ReplicationModel model, ModelBroker replica, int now) {
+    if (!model.awaits(replica) || !offSinceElection.isEmpty()) {
+      return false;
+    }
+    Set<ModelBroker.Entry> missing = model.recordsMissingOn(replica.id);
+    return longerPeers(model, replica, now).stream()
+        .anyMatch(peer -> !Collections.disjoint(peer.log, missing));
+  }
+
+  private void expectHandover(ReplicationModel model, ModelBroker replica, int now) {
+    if (wouldErase(model, replica, now)
+        && longerPeers(model, replica, now).stream().allMatch(peer -> peer.isRunning)
+        && !hasDivergentLogs(model)) {
+      expectedHandovers.add(replica);
+    }
+  }
+
+  private static boolean hasDivergentLogs(ReplicationModel model) {
+    long records =
+        model.brokers.stream().flatMap(each -> each.log.stream()).distinct().count();
+    return model.brokers.stream().allMatch(each -> each.log.size() < records);
   }
 
   /**

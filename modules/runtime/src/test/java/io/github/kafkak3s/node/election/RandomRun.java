@@ -51,8 +51,13 @@ final class RandomRun {
 
   RandomRun(
       int replicationFactor, int minIsr, List<Fault> faults, Rule rule, Guard guard, long seed) {
+    // The earlier guard is only a control, which needs no second mode.
+    boolean hasEligibleReplicas = guard == Guard.SHORT_LOGS && seed % 2 == 1;
     this.model = new ReplicationModel(
-        IntStream.range(0, replicationFactor).boxed().toList(), replicationFactor + 1, minIsr);
+        IntStream.range(0, replicationFactor).boxed().toList(),
+        replicationFactor + 1,
+        minIsr,
+        hasEligibleReplicas);
     this.random = new Random(seed);
     this.faults = faults;
     this.elector = new ModelElector(model, rule);
@@ -147,7 +152,7 @@ final class RandomRun {
   }
 
   private void start(ModelBroker broker) throws IOException {
-    model.fence(broker);
+    model.register(broker);
     if (broker.isRunning) {
       return;
     }
@@ -155,12 +160,10 @@ final class RandomRun {
       if (!passesStartRule(broker)) {
         return;
       }
-      if (broker.showsLoss()) {
-        elector.checkKafkasChoice(broker);
-      }
+      broker.hasStartedWithShownLoss = broker.showsLoss();
       broker.hasNewDiskMarker = false;
-    } else if (broker.showsLoss() && !broker.hasNewDiskMarker) {
-      elector.checkKafkasChoice(broker);
+    } else {
+      broker.hasStartedWithShownLoss = broker.showsLoss() && !broker.hasNewDiskMarker;
     }
     model.start(broker);
   }
@@ -191,7 +194,11 @@ final class RandomRun {
   }
 
   private void changeMinIsr(ModelBroker broker, int value) {
-    if (!broker.isRunning) {
+    if (model.hasEligibleReplicas) {
+      // Kafka allows no value for a single broker, and a change ends all eligibility.
+      changeOverride(MIN_ISR, String.valueOf(value));
+      model.eligible.clear();
+    } else if (!broker.isRunning) {
       broker.staticMinIsr = value;
     } else if (random.nextInt(3) == 0) {
       broker.dynamicMinIsr = random.nextBoolean() ? value : 0;

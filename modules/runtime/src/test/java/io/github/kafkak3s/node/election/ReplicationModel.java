@@ -9,12 +9,15 @@ import io.github.kafkak3s.node.evidence.ReplicaReport;
 import io.github.kafkak3s.node.evidence.ReplicaReport.State;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -35,6 +38,11 @@ final class ReplicationModel {
   final Set<Integer> adding = new TreeSet<>();
   final Map<String, String> overrides = new HashMap<>();
   final RecordedMetadata metadata = new RecordedMetadata();
+  final boolean hasEligibleReplicas;
+  final EligibleReplicas eligible = new EligibleReplicas();
+
+  /** Receives each leader that Kafka chooses by itself. */
+  Consumer<ModelBroker> beforeKafkasElection = broker -> {};
 
   private ClusterHistory history = new ClusterHistory(0);
   private int nextUnreadOffset;
@@ -55,7 +63,9 @@ final class ReplicationModel {
   private int epochStart;
   private int nextId;
 
-  ReplicationModel(List<Integer> assignment, int brokerCount, int minIsr) {
+  ReplicationModel(
+      List<Integer> assignment, int brokerCount, int minIsr, boolean hasEligibleReplicas) {
+    this.hasEligibleReplicas = hasEligibleReplicas;
     brokers = IntStream.range(0, brokerCount)
         .mapToObj(id -> new ModelBroker(id, minIsr))
         .toList();
@@ -88,7 +98,13 @@ final class ReplicationModel {
             broker.read(),
             broker.checkpoint,
             hasRecordedLoss),
-        new Leadership(id, replicas, leader, List.copyOf(inSync), List.of(), List.of()),
+        new Leadership(
+            id,
+            replicas,
+            leader,
+            List.copyOf(inSync),
+            eligible.members(),
+            eligible.lastKnownLeader()),
         readHistory().outdatedAmong(RecordedMetadata.PARTITION, replicas),
         syncs(broker),
         /* allowsUncleanElections= */ false);
@@ -155,7 +171,8 @@ final class ReplicationModel {
     if (end >= Math.max(source.highWatermark, epochStart) && inSync.add(follower.id)) {
       follower.isKnownToCatchUp = false;
       follower.hasUndetectableLoss = false;
-      metadata.changePartition().setIsr(List.copyOf(inSync));
+      follower.hasStartedWithShownLoss = false;
+      recordIsr(List.of());
       finishMove();
     }
     commit();
@@ -178,32 +195,87 @@ final class ReplicationModel {
 
   void dropFollower(ModelBroker follower) {
     if (hasRunningLeader() && follower.id != leader && inSync.remove(follower.id)) {
-      metadata.changePartition().setIsr(List.copyOf(inSync));
+      recordIsr(List.of(follower.id));
       commit();
     }
   }
 
-  /** Fences a broker that is down. The last member of the ISR stays, and Kafka waits for it. */
+  private void recordIsr(List<Integer> removed) {
+    metadata.changePartition().setIsr(List.copyOf(inSync));
+    if (hasEligibleReplicas) {
+      // With this feature, all brokers have the same minimum.
+      eligible.onIsrChange(inSync, removed, minIsr(brokers.get(0)));
+    }
+  }
+
+  /** Fences a broker that is down. Without eligible replicas, the last member of the ISR stays. */
   void fence(ModelBroker broker) {
     if (broker.isRunning || broker.isFenced) {
       return;
     }
     broker.isFenced = true;
     following.remove(broker.id);
-    if (inSync.size() > 1 && inSync.remove(broker.id)) {
-      metadata.changePartition().setIsr(List.copyOf(inSync));
+    if ((hasEligibleReplicas || inSync.size() > 1) && inSync.remove(broker.id)) {
+      recordIsr(List.of(broker.id));
     }
     if (leader == broker.id) {
-      leader = inSync.contains(broker.id) ? NO_LEADER : inSync.iterator().next();
-      metadata.changePartition().setLeader(leader);
-      startEpoch();
+      kafkasChoice().ifPresentOrElse(this::electAsKafka, () -> changeLeader(NO_LEADER));
     }
     commit();
   }
 
+  /**
+   * Registers a starting broker, which precedes the agent's guard. After an unclean shutdown, the
+   * broker is no longer eligible. Kafka may then elect a last known leader that has started
+   * earlier.
+   */
+  void register(ModelBroker broker) {
+    fence(broker);
+    if (!broker.isRunning && !broker.hasCleanShutdownFile) {
+      eligible.remove(broker.id);
+      electIfOffline();
+    }
+  }
+
+  private Collection<Integer> kafkasCandidates() {
+    return inSync.isEmpty() ? eligible.candidates() : inSync;
+  }
+
+  private Optional<Integer> kafkasChoice() {
+    return kafkasCandidates().stream().filter(id -> !brokers.get(id).isFenced).findFirst();
+  }
+
+  private void electIfOffline() {
+    if (isOffline()) {
+      kafkasChoice().ifPresent(this::electAsKafka);
+    }
+  }
+
+  private void electAsKafka(int broker) {
+    beforeKafkasElection.accept(brokers.get(broker));
+    if (inSync.isEmpty() && eligible.members().isEmpty()) {
+      // The election of the last known leader counts as unclean.
+      elect(broker);
+      return;
+    }
+    if (inSync.add(broker)) {
+      recordIsr(List.of());
+    }
+    changeLeader(broker);
+  }
+
+  private void changeLeader(int next) {
+    if (hasEligibleReplicas) {
+      eligible.onLeaderChange(leader, next == NO_LEADER);
+    }
+    leader = next;
+    metadata.changePartition().setLeader(leader);
+    startEpoch();
+  }
+
   /** Returns whether Kafka would elect a fenced broker as soon as it starts. */
   boolean awaits(ModelBroker broker) {
-    return isOffline() && inSync.contains(broker.id);
+    return isOffline() && kafkasCandidates().contains(broker.id);
   }
 
   /**
@@ -211,7 +283,7 @@ final class ReplicationModel {
    * leader.
    */
   void start(ModelBroker broker) {
-    fence(broker);
+    register(broker);
     if (broker.isRunning || (broker.hasNewDiskMarker && isOffline())) {
       return;
     }
@@ -221,11 +293,7 @@ final class ReplicationModel {
     broker.isRunning = true;
     broker.isFenced = false;
     metadata.register(broker.id);
-    if (awaits(broker)) {
-      leader = broker.id;
-      metadata.changePartition().setLeader(leader);
-      startEpoch();
-    }
+    electIfOffline();
   }
 
   /** Does what the agent's reporter does. */
@@ -250,6 +318,7 @@ final class ReplicationModel {
   /** Holds an unclean election. The records that the new leader lacks are gone. */
   void elect(int broker) {
     leader = broker;
+    eligible.clear();
     inSync.clear();
     inSync.add(broker);
     metadata
@@ -311,9 +380,11 @@ final class ReplicationModel {
     adding.clear();
     if (replicas.removeAll(removing)) {
       inSync.removeAll(removing);
+      removing.forEach(eligible::remove);
       removing.forEach(id -> brokers.get(id).deleteDirectory());
       removing.clear();
-      metadata.changePartition().setReplicas(List.copyOf(replicas)).setIsr(List.copyOf(inSync));
+      metadata.changePartition().setReplicas(List.copyOf(replicas));
+      recordIsr(List.of());
     }
   }
 }

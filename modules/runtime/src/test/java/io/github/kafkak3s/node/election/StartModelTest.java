@@ -2,6 +2,7 @@ package io.github.kafkak3s.node.election;
 
 import static io.github.kafkak3s.node.election.OutageRun.Feature.DAMAGED_SEGMENT;
 import static io.github.kafkak3s.node.election.OutageRun.Feature.EARLIER_UNCLEAN_ELECTION;
+import static io.github.kafkak3s.node.election.OutageRun.Feature.ELIGIBLE_REPLICAS;
 import static io.github.kafkak3s.node.election.OutageRun.Feature.LATE_BROKER;
 import static io.github.kafkak3s.node.election.OutageRun.Feature.NEW_DISK;
 import static io.github.kafkak3s.node.election.OutageRun.Feature.NO_AUTOMATIC_RECOVERY;
@@ -29,13 +30,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the {@link StartRule} against both of its promises. For a longer search, set
+ * Checks the {@link StartRule} against its promises. For a longer search, set
  * {@code -Dkafka-k3s.model.runs}.
  */
-@Tag("slow")
 class StartModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 
@@ -52,7 +54,8 @@ class StartModelTest {
   }
 
   @Test
-  void keepsBothPromisesInEveryCombination() throws IOException {
+  @Tag("slow")
+  void keepsPromisesInEveryCombination() throws IOException {
     Random random = new Random(1);
     int holds = 0;
     for (int seed = 0; seed < RUNS; seed++) {
@@ -63,6 +66,48 @@ class StartModelTest {
       holds += run.hasHeldWithLoss ? 1 : 0;
     }
     assertTrue(holds > RUNS / 10, "only " + holds + " runs have held a broker back");
+  }
+
+  /** Kafka's choice matters most while a broker is absent. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsPromisesWithLateBroker(boolean hasEligibleReplicas) throws IOException {
+    Set<Feature> features = EnumSet.of(DAMAGED_SEGMENT, NO_SYNCING, LATE_BROKER);
+    if (hasEligibleReplicas) {
+      features.add(ELIGIBLE_REPLICAS);
+    }
+    for (int seed = 0; seed < RUNS; seed++) {
+      OutageRun run = new OutageRun(features, StartGuard.CURRENT, seed);
+      assertEquals(Map.of(), run.findViolations(), "seed " + seed);
+    }
+  }
+
+  /**
+   * The limit in docs/power-cut.md. Records beyond all checkpoints may or may not have been
+   * acknowledged, so a rule that keeps them also holds brokers that have lost nothing.
+   */
+  @ParameterizedTest
+  @Tag("slow")
+  @EnumSource(names = {"NO_AUTOMATIC_RECOVERY", "SLOW_LOADING", "TWO_REPLICAS"})
+  void waitingForEveryLongerLogWouldHoldIntactClusters(Feature obstacle) throws IOException {
+    Set<Feature> damaged = Set.of(ELIGIBLE_REPLICAS, obstacle, DAMAGED_SEGMENT);
+    Set<Feature> intact = Set.of(ELIGIBLE_REPLICAS, obstacle);
+
+    assertTrue(erasesReachableRecords(damaged));
+    assertEquals(Map.of(), findViolations(intact, StartGuard.CURRENT));
+    assertEquals(
+        Set.of(AVAILABILITY), findViolations(intact, new LongerLogGuard()).keySet());
+  }
+
+  private static boolean erasesReachableRecords(Set<Feature> features) throws IOException {
+    for (int seed = 0; seed < RUNS; seed++) {
+      OutageRun run = new OutageRun(features, StartGuard.CURRENT, seed);
+      assertEquals(Map.of(), run.findViolations(), "seed " + seed);
+      if (run.hasErasedReachableRecords) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static List<Arguments> bugsOfDefaults13() {
@@ -92,6 +137,7 @@ class StartModelTest {
   }
 
   @ParameterizedTest
+  @Tag("slow")
   @MethodSource("bugsOfDefaults13")
   void findsBugOnlyInEarlierRule(Set<Feature> features, Promise broken) throws IOException {
     assertTrue(findViolations(features, new Defaults13Guard()).containsKey(broken));
@@ -99,6 +145,7 @@ class StartModelTest {
   }
 
   @Test
+  @Tag("slow")
   void findsNoBugInEarlierRuleWithoutThoseFeatures() throws IOException {
     assertEquals(
         Map.of(), findViolations(Set.of(DAMAGED_SEGMENT, NEW_DISK), new Defaults13Guard()));
