@@ -263,7 +263,8 @@ class DataSafetyTest {
 
   private static void collectHarmfulHelp(
       StatusContext context, String message, List<String> harmful) {
-    diagnose(context, message).stream()
+    CLibrary.inBothWordings(message)
+        .flatMap(text -> diagnose(context, text).stream())
         .filter(problem -> DIRECT_DAMAGE.matcher(problem.help()).find())
         .forEach(problem -> harmful.add(message + " -> " + problem.help()));
   }

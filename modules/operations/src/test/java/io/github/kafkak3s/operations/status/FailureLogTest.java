@@ -23,7 +23,11 @@ class FailureLogTest {
       """;
 
   private static void assertReason(String reason, String log) {
-    assertEquals(Optional.of(reason), new FailureLog(log).findFailureReason());
+    for (CLibrary library : CLibrary.values()) {
+      assertEquals(
+          Optional.of(library.reword(reason)),
+          new FailureLog(library.reword(log)).findFailureReason());
+    }
   }
 
   @Test
@@ -185,7 +189,8 @@ class FailureLogTest {
         java.lang.NullPointerException
         """, REJECTED_WRITE})
   void findsNoReasonInErrorsThatDidNotEndTheProcess(String log) {
-    assertEquals(Optional.empty(), new FailureLog(log).findFailureReason());
+    CLibrary.inBothWordings(log)
+        .forEach(text -> assertEquals(Optional.empty(), new FailureLog(text).findFailureReason()));
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.advice;
 
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
+import io.github.kafkak3s.operations.status.model.SystemError;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class ConnectionErrors {
               .withTraits(Trait.EDITS_MANIFESTS)),
       KnownError.transientAtStartup(
           "UnknownHostException|No resolvable bootstrap|DNS resolution"
-              + " failed|Temporary failure in name resolution|Couldn't resolve",
+              + " failed|Couldn't resolve|" + SystemError.DNS_UNAVAILABLE.regex(),
           (error, match) -> unresolvedHostName(error.advice())),
       KnownError.transientAtStartup(
           "could not be established|disconnected",

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.operations.status.advice;
 
+import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
+import io.github.kafkak3s.operations.status.model.SystemError;
 import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
@@ -20,7 +22,7 @@ public final class DiskErrors {
       // Errors of the operating system come first. Their messages name a file, but that file is not
       // damaged.
       KnownError.of(
-          "No space left on device|Disk quota exceeded",
+          "No space left on device|" + SystemError.DISK_QUOTA.regex(),
           (error, match) ->
               Problem.error("The disk is full").withHelp(fullDiskHelp(error)).withRule("KK6002")),
       // Kafka memory-maps its index files and cannot extend them on a full disk.
@@ -83,8 +85,8 @@ public final class DiskErrors {
                   "otherwise, configure the program to write to a directory that is already"
                       + " writable")),
       KnownError.of(
-          "all log dirs in|log dir \\S+ has failed|[Ii]nput/output error|I/O error$|Structure needs cleaning|Stale file"
-              + " handle|Transport endpoint is not connected",
+          "all log dirs in|log dir \\S+ has failed|" + FailureLog.IO_ERROR + "|"
+              + SystemError.NOT_CONNECTED.regex(),
           (error, match) -> failingDisk(error)),
       KnownError.of(
           "AccessDeniedException|Permission denied|Operation not permitted",
@@ -101,7 +103,7 @@ public final class DiskErrors {
               .withRule("KK6004")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(
-          "Too many open files",
+          SystemError.OPEN_FILE_LIMIT.regex(),
           (error, match) -> Problem.error("Kafka has reached its limit of open files")
               .withHelp("raise LimitNOFILE of the K3s service on node " + error.nodeName()
                   + ", and restart K3s. Keep all of Kafka's files")),

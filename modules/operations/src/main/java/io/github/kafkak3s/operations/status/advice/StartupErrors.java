@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.advice;
 
+import io.github.kafkak3s.operations.status.model.SystemError;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.List;
@@ -25,8 +26,8 @@ final class StartupErrors {
               .withRule("KK7010")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
       KnownError.of(
-          "insufficient memory for the Java|Native memory allocation|Could not reserve enough space|Cannot"
-              + " allocate memory",
+          "insufficient memory for the Java|Native memory allocation|Could not reserve enough space|"
+              + SystemError.NO_MEMORY.regex(),
           (error, match) -> Problem.error(
                   "The JVM cannot allocate its heap, because the memory limit is too low")
               .withHelp(error.heapHelp())
@@ -78,14 +79,14 @@ final class StartupErrors {
                       + " .lock file, because two processes would corrupt the records")
               .withRule("KK6009")),
       KnownError.of(
-          "Unresolved address|Cannot assign requested address",
+          "Unresolved address|" + SystemError.ADDRESS_NOT_AVAILABLE.regex(),
           (error, match) -> Problem.error(
                   "A listener binds to an address that the pod does not have")
               .withHelp(error.advice().correctSetting())
               .withRule("KK5012")
               .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE, Trait.WRONG_SETTING)),
       KnownError.of(
-          "Address already in use|must have a different port",
+          SystemError.ADDRESS_IN_USE.regex() + "|must have a different port",
           (error, match) -> Problem.error(error.defaultCause())
               .withHelp(error.advice().correctSetting())
               .withRule("KK5012")

@@ -7,6 +7,7 @@ import io.github.kafkak3s.operations.status.model.FailureLog;
 import io.github.kafkak3s.operations.status.model.KafkaQuery;
 import io.github.kafkak3s.operations.status.model.KafkaState;
 import io.github.kafkak3s.operations.status.model.Quorum;
+import io.github.kafkak3s.operations.status.model.SystemError;
 import io.github.kafkak3s.operations.status.model.Topics;
 import io.github.kafkak3s.operations.status.text.Lines;
 import java.util.Map;
@@ -31,7 +32,7 @@ record KafkaAnswers(
    * not match unknown host errors, which are normal while a pod is down.
    */
   private static final Pattern DNS_FAILURE_MESSAGE =
-      Pattern.compile("Temporary failure in name resolution|: Try again|No resolvable bootstrap");
+      Pattern.compile(SystemError.DNS_UNAVAILABLE.regex() + "|No resolvable bootstrap");
 
   /** The stack traces of the queries that failed, and whether any of them timed out. */
   record Failures(String stackTraces, boolean hasTimeout) {}

@@ -64,8 +64,9 @@ public final class FailureLog {
   private static final Pattern LOG_DIRECTORY_ERROR =
       Pattern.compile("LogDirFailureChannel|Error while .* in dir |Failed to create or validate");
 
-  private static final Pattern IO_ERROR = Pattern.compile(
-      "[Ii]nput/output error|I/O error$|Structure needs cleaning|Stale file handle");
+  /** Matches the errors of a failing disk or file system. */
+  public static final Pattern IO_ERROR = Pattern.compile(String.join(
+      "|", SystemError.IO.regex(), SystemError.DAMAGED_FILE_SYSTEM.regex(), "Stale file handle"));
 
   /** The time before the end of a process in which an error can have caused that end. */
   private static final Duration FINAL_PERIOD = Duration.ofSeconds(30);
@@ -79,7 +80,8 @@ public final class FailureLog {
   private static final Pattern STARTUP_ERROR = Pattern.compile(
       "exec format error|Error: (?!Server)|Error occurred during initialization|Unrecognized (VM )?option|Invalid maximum"
           + "|Conflicting collector|[Nn]o such file or directory|Permission denied|Read-only file system"
-          + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not");
+          + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not|"
+          + SystemError.NO_MEMORY.regex() + "|" + SystemError.ADDRESS_NOT_AVAILABLE.regex());
 
   /**
    * Matches the generic lines that a JVM prints next to the actual cause when it fails to start.
