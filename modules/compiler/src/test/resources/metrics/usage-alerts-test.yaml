@@ -130,3 +130,16 @@ tests:
         exp_samples:
           - {labels: '{pod="kafka-0"}', value: 1}
           - {labels: '{pod="kafka-1"}', value: 1}
+  - name: dead threads fire
+    interval: 1m
+    input_series:
+      - {series: 'kafka_node_dead_cleaner_threads{kafka_cluster="kafka/kafka", pod="kafka-0"}', values: 1x20}
+      - {series: 'kafka_node_dead_cleaner_threads{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 0x20}
+      - {series: 'kafka_node_dead_fetcher_threads{kafka_cluster="kafka/kafka", pod="kafka-1"}', values: 1x20}
+      - {series: 'kafka_node_dead_cleaner_threads{kafka_cluster="kafka/kafka", pod="kafka-2"}', values: 0x20}
+    promql_expr_test:
+      - expr: count by (pod) (ALERTS{alertstate="firing", alertname="KafkaThreadsDead"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{pod="kafka-0"}', value: 1}
+          - {labels: '{pod="kafka-1"}', value: 1}

@@ -251,8 +251,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     List<String> cronJobs = cluster.brokers().stream()
         .map(broker -> Backup.cronJobName(broker.podName()))
         .toList();
-    String rules = MonitoringRenderer.fillPlaceholders(
-            MonitoringRenderer.readTemplate("backup-alerts.yaml"), cluster)
+    String rules = MonitoringRenderer.readTemplate("backup-alerts.yaml")
         .replace("@unlessFuture@", cluster.has(Feature.CLOCK_SAFE_BACKUPS) ? " < time() + 900" : "")
         .replace("@verify@", cluster.name() + "-verify")
         .replace("@namespace@", cluster.namespace())
@@ -263,7 +262,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "monitoring.coreos.com/v1",
         "PrometheusRule",
         Labels.createMetadata(cluster, cluster.name() + "-backup"),
-        GenericObject.parseSpec(rules));
+        MonitoringRenderer.parseAlerts(rules, cluster));
   }
 
   private Map<String, String> jobLabels() {

@@ -4,12 +4,14 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LoggingSpec;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlWriter;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +28,9 @@ import java.util.Map;
 record LoggingFile(String key, String text, String jvmOption) {
   private static final String PATTERN = "[%d] %p %m (%c)%n";
 
-  /**
-   * The entry that Kafka logs, with a stack trace, for each request that the space guard rejects.
-   */
-  private static final String REJECTED_WRITE =
-      "Unexpected error handling request RequestHeader(apiKey=PRODUCE,";
+  /** The entry that Kafka logs, with a stack trace, if its authorizer throws an exception. */
+  private static final String FAILED_REQUEST =
+      "Unexpected error handling request RequestHeader(apiKey=";
 
   static LoggingFile of(Cluster cluster, Pool pool) {
     boolean rejectsWrites = cluster.hasSpaceGuard() && pool.has(Role.BROKER);
@@ -39,17 +39,27 @@ record LoggingFile(String key, String text, String jvmOption) {
       String key = "log4j2.yaml";
       return new LoggingFile(
           key,
-          renderLog4j2Config(logging, rejectsWrites),
+          renderLog4j2Config(logging, rejectsWrites, hiddenRequests(cluster)),
           "-Dlog4j2.configurationFile=" + MountPaths.configFilePath(key));
     }
     String key = "log4j.properties";
     return new LoggingFile(
         key,
-        renderLog4j1Config(logging, rejectsWrites),
+        renderLog4j1Config(logging, rejectsWrites, hiddenRequests(cluster)),
         "-Dlog4j.configuration=file:" + MountPaths.configFilePath(key));
   }
 
-  private static String renderLog4j2Config(LoggingSpec logging, boolean rejectsWrites) {
+  /** Without ACLs, the space guard fails these requests. Plain Kafka does too, but logs nothing. */
+  private static List<String> hiddenRequests(Cluster cluster) {
+    boolean hasNoAcls = cluster.brokers().stream()
+        .noneMatch(broker -> broker.options().containsKey(AuthorizerSettings.CLASS_NAME_PROPERTY));
+    return cluster.has(Feature.QUIET_ACL_REQUESTS) && hasNoAcls
+        ? List.of("DESCRIBE_ACLS", "CREATE_ACLS", "DELETE_ACLS")
+        : List.of();
+  }
+
+  private static String renderLog4j2Config(
+      LoggingSpec logging, boolean rejectsWrites, List<String> hiddenRequests) {
     Map<String, Object> root =
         Json.object("level", logging.rootLevel(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
@@ -65,24 +75,45 @@ record LoggingFile(String key, String text, String jvmOption) {
         : Map.of("pattern", PATTERN);
     Map<String, Object> console = Json.object("name", "STDOUT", "PatternLayout", layout);
     if (rejectsWrites) {
-      console.put("Filters", rejectedWriteFilters());
+      console.put("Filters", spaceGuardFilters(hiddenRequests));
     }
     Map<String, Object> configuration =
         Json.object("Appenders", Map.of("Console", console), "Loggers", loggers);
     return YamlWriter.write(Map.of("Configuration", configuration));
   }
 
-  /** Accepts all other entries, and then limits rejected writes to three in three minutes. */
-  private static Map<String, Object> rejectedWriteFilters() {
-    String regex = "(?s).{0,40}" + REJECTED_WRITE.replace("(", "[(]") + ".*";
+  /**
+   * Drops the hidden requests, accepts all other entries, and then limits rejected writes to three
+   * in three minutes.
+   */
+  private static Map<String, Object> spaceGuardFilters(List<String> hiddenRequests) {
+    Object filters = requestFilter("PRODUCE", "NEUTRAL", "ACCEPT");
+    if (!hiddenRequests.isEmpty()) {
+      String names = "(" + String.join("|", hiddenRequests) + ")";
+      filters = List.of(requestFilter(names, "DENY", "NEUTRAL"), filters);
+    }
     return Json.object(
         "RegexFilter",
-        Json.object("regex", regex, "onMatch", "NEUTRAL", "onMismatch", "ACCEPT"),
+        filters,
         "BurstFilter",
         Json.object("level", "ERROR", "rate", "0.0166", "maxBurst", 3));
   }
 
-  private static String renderLog4j1Config(LoggingSpec logging, boolean rejectsWrites) {
+  private static Map<String, Object> requestFilter(
+      String names, String onMatch, String onMismatch) {
+    String regex = "(?s).{0,40}" + FAILED_REQUEST.replace("(", "[(]") + names + ",.*";
+    return Json.object("regex", regex, "onMatch", onMatch, "onMismatch", onMismatch);
+  }
+
+  private static void dropRequest(String filterName, String request, Map<String, String> lines) {
+    String filter = "log4j.appender.stdout.filter." + filterName;
+    lines.put(filter, "org.apache.log4j.varia.StringMatchFilter");
+    lines.put(filter + ".StringToMatch", FAILED_REQUEST + request + ",");
+    lines.put(filter + ".AcceptOnMatch", "false");
+  }
+
+  private static String renderLog4j1Config(
+      LoggingSpec logging, boolean rejectsWrites, List<String> hiddenRequests) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("log4j.rootLogger", logging.rootLevel() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");
@@ -90,10 +121,8 @@ record LoggingFile(String key, String text, String jvmOption) {
     lines.put("log4j.appender.stdout.layout.ConversionPattern", PATTERN);
     if (rejectsWrites) {
       // log4j 1 cannot limit a rate. The agent logs when rejections begin and end.
-      String filter = "log4j.appender.stdout.filter.rejectedWrites";
-      lines.put(filter, "org.apache.log4j.varia.StringMatchFilter");
-      lines.put(filter + ".StringToMatch", REJECTED_WRITE);
-      lines.put(filter + ".AcceptOnMatch", "false");
+      dropRequest("rejectedWrites", "PRODUCE", lines);
+      hiddenRequests.forEach(request -> dropRequest(request, request, lines));
     }
     for (Map.Entry<String, String> level : logging.levelsByLogger().entrySet()) {
       lines.put("log4j.logger." + level.getKey(), level.getValue());

@@ -42,7 +42,7 @@ public final class MonitoringRenderer {
   }
 
   static GenericObject renderAlerts(Cluster cluster) {
-    Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
+    Map<String, Object> groups = parseAlerts(
         readTemplate("alerts.yaml")
             + certificateAlert(cluster)
             + (UsagePort.isScraped(cluster) ? usageAlerts(cluster) : "")
@@ -50,10 +50,23 @@ public final class MonitoringRenderer {
             + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
             + (cluster.has(Feature.AGENT_HEALTH) ? readTemplate("agent-alerts.yaml") : "")
             + (cluster.has(Feature.TRAFFIC_METRICS) ? readTemplate("traffic-alerts.yaml") : "")
+            + (cluster.has(Feature.DEAD_THREAD_ALERT) ? readTemplate("dead-thread-alert.yaml") : "")
             + provisionerAlerts(cluster),
-        cluster));
+        cluster);
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
+  }
+
+  /**
+   * Returns the spec of a PrometheusRule. Alertmanager identifies an alert only by its labels, and
+   * aggregations drop the labels of the metrics, so each rule sets its cluster and namespace.
+   */
+  static Map<String, Object> parseAlerts(String template, Cluster cluster) {
+    String labels = cluster.has(Feature.ALERT_LABELS)
+        ? "kafka_cluster: '@cluster@', namespace: '" + cluster.namespace() + "', "
+        : "";
+    return GenericObject.parseSpec(
+        fillPlaceholders(template.replace("labels: {", "labels: {" + labels), cluster));
   }
 
   private static String certificateAlert(Cluster cluster) {

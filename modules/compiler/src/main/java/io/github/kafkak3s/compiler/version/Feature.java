@@ -244,6 +244,10 @@ public enum Feature {
       .effect("Brokers report their throughput and latency to the status goal and to Prometheus.")),
   SMALL_SEGMENTS(newClusters(Level.AGENT_HEALTH)),
   OPTIONAL_AGENT(pods(Level.OPTIONAL_AGENT)),
+  ALERT_LABELS(
+      pods(Level.OPTIONAL_AGENT).effect("Every alert has the labels kafka_cluster and namespace.")),
+  DEAD_THREAD_ALERT(agent(Level.OPTIONAL_AGENT)),
+  QUIET_ACL_REQUESTS(agent(Level.OPTIONAL_AGENT)),
   AGENT_DIGEST(
       agent(Level.OPTIONAL_AGENT)
           .effect(

@@ -1,14 +1,10 @@
 package io.github.kafkak3s.compiler.render;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,13 +23,7 @@ class BackupAlertsTest {
             Renderer.render(cluster, List.of(), new Findings()), "kafka-backup-prometheusrule.yaml")
         .get("spec");
     Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules));
-    Path test = Files.copy(
-        CaseFiles.groupDirectory("metrics").resolve("backup-alerts-test.yaml"),
-        directory.resolve("test.yaml"));
-    Process promtool = new ProcessBuilder("promtool", "test", "rules", test.toString())
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, promtool.waitFor(), output);
+
+    Promtool.assertPasses("backup-alerts-test.yaml", directory);
   }
 }

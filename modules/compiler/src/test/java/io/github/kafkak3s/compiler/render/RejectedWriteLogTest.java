@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,9 @@ class RejectedWriteLogTest {
         public static void main(String[] arguments) {
           var log = org.slf4j.LoggerFactory.getLogger("kafka.server.KafkaApis");
           String start = "[KafkaApi-100] Unexpected error handling request RequestHeader(apiKey=";
+          for (String request : new String[] {"DESCRIBE_ACLS", "CREATE_ACLS", "DELETE_ACLS"}) {
+            log.error(start + request + ", clientId=a)", new Exception("no authorizer"));
+          }
           for (int i = 0; i < 20; i++) {
             log.error(start + "PRODUCE, clientId=a\\nb) -- {acks=-1}", new Exception("full"));
             log.error(start + "FETCH, clientId=a)", new Exception("other"));
@@ -45,7 +49,7 @@ class RejectedWriteLogTest {
     "4.4.0, json, true, 3",
     "4.4.0, text, false, 20"
   })
-  void limitsOnlyRejectedWrites(String release, String format, boolean hasGuard, int entries)
+  void limitsOnlyErrorsOfSpaceGuard(String release, String format, boolean hasGuard, int entries)
       throws Exception {
     Cluster cluster = Clusters.minimalCluster(
         "spec: {version: %s, logging: {format: %s}, rejectWritesOnFullDisks: %s}"
@@ -54,7 +58,17 @@ class RejectedWriteLogTest {
     assertEquals(entries, count(lines, "apiKey=PRODUCE"), lines::toString);
     assertEquals(20, count(lines, "apiKey=FETCH"), lines::toString);
     assertEquals(20, count(lines, "unrelated"), lines::toString);
-    assertEquals(entries + 20, count(lines, "ERROR"), lines::toString);
+    int aclErrors = hasGuard ? 0 : 3;
+    assertEquals(aclErrors, count(lines, "_ACLS"), lines::toString);
+    assertEquals(entries + aclErrors + 20, count(lines, "ERROR"), lines::toString);
+  }
+
+  @Test
+  void keepsAclErrorsOfClusterWithAcls() throws Exception {
+    Cluster cluster = Clusters.minimalCluster("spec: {tls: {secret: tls}, authentication: scram-sha-512}");
+
+    assertEquals(
+        3, count(logFlood(LoggingFile.of(cluster, cluster.pools().get(0)), "4.3.1"), "_ACLS"));
   }
 
   private List<String> logFlood(LoggingFile config, String release) throws Exception {

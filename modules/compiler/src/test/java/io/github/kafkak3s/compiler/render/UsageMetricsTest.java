@@ -3,13 +3,11 @@ package io.github.kafkak3s.compiler.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,13 +68,7 @@ class UsageMetricsTest {
   void alertsFireBeforeHeapOrDiskIsFull(@TempDir Path directory) throws Exception {
     Object rules = render("{alerts: true}", "kafka-prometheusrule.yaml").get("spec");
     Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules));
-    Path test = Files.copy(
-        CaseFiles.groupDirectory("metrics").resolve("usage-alerts-test.yaml"),
-        directory.resolve("test.yaml"));
-    Process promtool = new ProcessBuilder("promtool", "test", "rules", test.toString())
-        .redirectErrorStream(true)
-        .start();
-    String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, promtool.waitFor(), output);
+
+    Promtool.assertPasses("usage-alerts-test.yaml", directory);
   }
 }
