@@ -1,6 +1,7 @@
 package io.github.kafkak3s.node.clock;
 
 import io.github.kafkak3s.node.common.AgentPort;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +21,8 @@ final class PeerClockReader {
 
   private static final long TIMEOUT_SECONDS = 3;
 
-  private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-    Thread thread = new Thread(task, "clock-reader");
-    thread.setDaemon(true);
-    return thread;
-  });
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(task -> TaskRunner.newDaemon("clock-reader", task));
 
   ClockComparison compareWith(Set<String> hosts) throws InterruptedException {
     List<Callable<Optional<PeerClock>>> requests = new ArrayList<>();

@@ -46,6 +46,15 @@ public final class AgentPort {
     return Optional.of(text.substring(header.length()));
   }
 
+  /** Returns an empty text if the agent has no such page, or does not respond. */
+  public static String fetchOrEmpty(String host, String page) {
+    try {
+      return fetch(host, page).orElse("");
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
   /** Returns an agent's whole response. The empty path has the metrics. */
   public static String get(String host, int port, String path, int timeoutMillis)
       throws IOException {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.node.format;
 
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.format.HandshakeReply.DiskState;
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,11 +39,8 @@ final class ControllerHandshake {
   private static final int READ_MILLIS = 15_000;
 
   private final Map<String, String> others;
-  private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-    Thread thread = new Thread(task);
-    thread.setDaemon(true);
-    return thread;
-  });
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(task -> TaskRunner.newDaemon("handshake", task));
 
   /**
    * Creates a handshake endpoint.

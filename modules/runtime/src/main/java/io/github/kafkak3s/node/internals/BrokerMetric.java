@@ -2,10 +2,11 @@ package io.github.kafkak3s.node.internals;
 
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Kafka's measures of the work of the broker in this JVM. A missing metric reads as 0. */
+/** Kafka's measures of the work of the broker in this JVM. A missing metric is left out. */
 public enum BrokerMetric {
   BYTES_IN(() -> topicBytes("BytesInPerSec")),
   BYTES_OUT(() -> topicBytes("BytesOutPerSec")),
@@ -13,8 +14,8 @@ public enum BrokerMetric {
   PRODUCE_REQUESTS(() -> YammerRegistry.readCount(produceTime("LocalTimeMs"))),
   /** The time in the broker, which excludes throttling and the transfer to the client. */
   PRODUCE_MILLIS(() -> Stream.of("RequestQueueTimeMs", "LocalTimeMs", "RemoteTimeMs")
-      .mapToLong(name -> YammerRegistry.readSum(produceTime(name)))
-      .sum()),
+      .map(name -> YammerRegistry.readSum(produceTime(name)))
+      .reduce(Optional.of(0L), (sum, part) -> sum.flatMap(a -> part.map(b -> a + b)))),
   SYNCS(() -> YammerRegistry.readCount(syncTime())),
   SYNC_MILLIS(() -> YammerRegistry.readSum(syncTime())),
   /** The time for which the threads that sync have waited for a CPU. */
@@ -27,21 +28,21 @@ public enum BrokerMetric {
   DEAD_FETCHER_THREADS(() -> fetcherGauge("DeadThreadCount"));
 
   @SuppressWarnings("ImmutableEnumChecker") // The suppliers have no state.
-  private final LongSupplier value;
+  private final Supplier<Optional<Long>> value;
 
-  BrokerMetric(LongSupplier value) {
+  BrokerMetric(Supplier<Optional<Long>> value) {
     this.value = value;
   }
 
   public static Map<BrokerMetric, Long> readAll() {
     Map<BrokerMetric, Long> values = new EnumMap<>(BrokerMetric.class);
     for (BrokerMetric counter : values()) {
-      values.put(counter, counter.value.getAsLong());
+      counter.value.get().ifPresent(value -> values.put(counter, value));
     }
     return values;
   }
 
-  private static long topicBytes(String name) {
+  private static Optional<Long> topicBytes(String name) {
     return YammerRegistry.readCount("kafka.server:type=BrokerTopicMetrics,name=" + name);
   }
 
@@ -53,7 +54,7 @@ public enum BrokerMetric {
     return "kafka.log:type=LogFlushStats,name=LogFlushRateAndTimeMs";
   }
 
-  private static long fetcherGauge(String name) {
+  private static Optional<Long> fetcherGauge(String name) {
     return YammerRegistry.sumGauges("kafka.server:type=ReplicaFetcherManager,name=" + name);
   }
 }

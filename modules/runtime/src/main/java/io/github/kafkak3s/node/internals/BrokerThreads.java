@@ -8,6 +8,7 @@ import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -36,8 +37,8 @@ public final class BrokerThreads {
         .sum();
   }
 
-  /** Returns how long the threads that write records have waited for a CPU, or 0 if unknown. */
-  static long cpuWaitMillisOfWriters() {
+  /** Returns how long the threads that write records have waited for a CPU, if Linux reports it. */
+  static Optional<Long> cpuWaitMillisOfWriters() {
     File[] tasks = new File("/proc/self/task").listFiles();
     long nanos = 0;
     for (File task : tasks == null ? new File[0] : tasks) {
@@ -50,7 +51,7 @@ public final class BrokerThreads {
         // The thread has ended, or the kernel has no scheduler statistics.
       }
     }
-    return TimeUnit.NANOSECONDS.toMillis(nanos);
+    return Optional.of(nanos).filter(total -> total > 0).map(TimeUnit.NANOSECONDS::toMillis);
   }
 
   private static Map<Long, Long> cpuTimeOf(Pattern name) {

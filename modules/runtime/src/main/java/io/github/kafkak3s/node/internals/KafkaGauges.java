@@ -14,19 +14,21 @@ public final class KafkaGauges {
   private KafkaGauges() {}
 
   public static Optional<Long> producerIds() {
-    return YammerRegistry.readGauge("kafka.server", "ReplicaManager", "ProducerIdCount");
+    return YammerRegistry.readGauge("kafka.server:type=ReplicaManager,name=ProducerIdCount");
   }
 
   public static Optional<Long> partitionsUnderMinIsr() {
-    return YammerRegistry.readGauge("kafka.server", "ReplicaManager", "UnderMinIsrPartitionCount");
+    return YammerRegistry.readGauge(
+        "kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount");
   }
 
   public static Optional<Long> offlineLogDirectories() {
-    return YammerRegistry.readGauge("kafka.log", "LogManager", "OfflineLogDirectoryCount");
+    return YammerRegistry.readGauge("kafka.log:type=LogManager,name=OfflineLogDirectoryCount");
   }
 
   public static boolean isActiveController() {
-    return YammerRegistry.readGauge("kafka.controller", "KafkaController", "ActiveControllerCount")
+    return YammerRegistry.readGauge(
+            "kafka.controller:type=KafkaController,name=ActiveControllerCount")
         .equals(Optional.of(1L));
   }
 

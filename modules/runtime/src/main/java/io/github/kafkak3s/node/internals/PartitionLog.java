@@ -6,9 +6,7 @@ import static io.github.kafkak3s.node.internals.Reflection.load;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,38 +32,27 @@ public final class PartitionLog {
 
   /** Returns the logs of this broker. */
   public static Map<String, List<PartitionLog>> byTopic() {
-    Map<String, List<PartitionLog>> logs = new HashMap<>();
-    for (Object each : allLogs()) {
-      PartitionLog log = new PartitionLog(each);
-      logs.computeIfAbsent(log.id().topic(), key -> new ArrayList<>()).add(log);
-    }
-    return logs;
+    return all().collect(Collectors.groupingBy(log -> log.id().topic()));
   }
 
   /**
    * Queries the {@code LogManager}. The logs' own gauges would be incomplete, because a stray log
    * keeps the gauges of its partition when a new log takes its place.
    */
-  private static Iterable<?> allLogs() {
+  private static Stream<PartitionLog> all() {
     Optional<Object> server = YammerRegistry.findBrokerServer();
     Object manager = server.isPresent() ? call(server.get(), "logManager") : null;
     if (manager == null) {
-      return List.of();
+      return Stream.empty();
     }
-    return Reflection.asIterable(call(manager, "allLogs"));
+    Stream.Builder<Object> snapshot = Stream.builder();
+    Reflection.asIterable(call(manager, "allLogs")).forEach(snapshot);
+    return snapshot.build().map(PartitionLog::new);
   }
 
   /** Returns the logs of this broker that are {@linkplain #isCurrent current}. */
   public static List<PartitionLog> current() {
-    List<PartitionLog> logs = new ArrayList<>();
-    for (List<PartitionLog> topic : byTopic().values()) {
-      for (PartitionLog each : topic) {
-        if (each.isCurrent()) {
-          logs.add(each);
-        }
-      }
-    }
-    return logs;
+    return all().filter(PartitionLog::isCurrent).collect(Collectors.toList());
   }
 
   /**
@@ -165,13 +152,9 @@ public final class PartitionLog {
 
   /** Syncs every log whose topic syncs each append. A log without unsynced records costs no I/O. */
   public static void flushLogsThatSync() {
-    for (List<PartitionLog> topic : byTopic().values()) {
-      for (PartitionLog each : topic) {
-        if (each.syncsEveryAppend()) {
-          call(each.log, "flush", boolean.class, false);
-        }
-      }
-    }
+    all()
+        .filter(PartitionLog::syncsEveryAppend)
+        .forEach(each -> call(each.log, "flush", boolean.class, false));
   }
 
   /** Returns how many more segments the log has than its size requires. */

@@ -39,13 +39,8 @@ final class YammerRegistry {
     return Optional.ofNullable(allMetrics().get(key));
   }
 
-  /** Returns a gauge, or empty if Kafka has not created it. */
-  static Optional<Object> findGauge(String group, String type, String name) {
-    return find(group + ":type=" + type + ",name=" + name);
-  }
-
-  static Optional<Long> readGauge(String group, String type, String name) {
-    return findGauge(group, type, name).map(YammerRegistry::valueOf);
+  static Optional<Long> readGauge(String beanName) {
+    return find(beanName).map(YammerRegistry::valueOf);
   }
 
   private static long valueOf(Object gauge) {
@@ -54,23 +49,21 @@ final class YammerRegistry {
   }
 
   /** Returns the sum of the gauges that have a name, with any tags. */
-  static long sumGauges(String beanName) {
+  static Optional<Long> sumGauges(String beanName) {
     return allMetrics().entrySet().stream()
         .filter(metric -> metric.getKey().toString().startsWith(beanName))
-        .mapToLong(metric -> valueOf(metric.getValue()))
-        .sum();
+        .map(metric -> valueOf(metric.getValue()))
+        .reduce(Long::sum);
   }
 
-  /** Returns the events of a meter, a histogram or a timer, or 0 if Kafka has not created it. */
-  static long readCount(String beanName) {
-    return find(beanName).map(metric -> (Long) call(metric, "count")).orElse(0L);
+  /** Returns the events of a meter, a histogram or a timer, if Kafka has created it. */
+  static Optional<Long> readCount(String beanName) {
+    return find(beanName).map(metric -> (Long) call(metric, "count"));
   }
 
-  /** Returns the total of a histogram or a timer, or 0 if Kafka has not created it. */
-  static long readSum(String beanName) {
-    return find(beanName)
-        .map(metric -> Math.round((Double) call(metric, "sum")))
-        .orElse(0L);
+  /** Returns the total of a histogram or a timer, if Kafka has created it. */
+  static Optional<Long> readSum(String beanName) {
+    return find(beanName).map(metric -> Math.round((Double) call(metric, "sum")));
   }
 
   /** Calls a listener once, in the thread that creates the first metric of a type. */
@@ -93,7 +86,7 @@ final class YammerRegistry {
 
   /** Returns the {@code BrokerServer}, or empty if this JVM has not created one. */
   static Optional<Object> findBrokerServer() {
-    return findGauge("kafka.server", "KafkaServer", "BrokerState")
+    return find("kafka.server:type=KafkaServer,name=BrokerState")
         .map(gauge -> Reflection.findOwner(gauge, "BrokerServer"));
   }
 }

@@ -127,7 +127,7 @@ public final class PeerAddresses {
     }
     if (addresses.equals(NO_ADDRESS)) {
       System.out.println("DNS has no address for " + host
-          + ". Until it has one, connections to that pod fail with \"Network is unreachable\".");
+          + ". Until it has one, connections to that pod fail with \"Network (is) unreachable\".");
     } else {
       System.out.println("The address of " + host + " is " + String.join(", ", addresses) + ".");
     }

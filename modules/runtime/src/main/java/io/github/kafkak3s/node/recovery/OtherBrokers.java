@@ -5,7 +5,6 @@ import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.NodeProperties;
 import io.github.kafkak3s.node.election.PeerLogs;
 import io.github.kafkak3s.node.internals.LocalBroker;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,11 +31,7 @@ final class OtherBrokers {
   }
 
   private static String fetchPage(String address) {
-    try {
-      return AgentPort.fetch(HostAndPort.host(address), LogEndsPage.NAME).orElse("");
-    } catch (IOException e) {
-      return "";
-    }
+    return AgentPort.fetchOrEmpty(HostAndPort.host(address), LogEndsPage.NAME);
   }
 
   Optional<String> findRunningAddress() {

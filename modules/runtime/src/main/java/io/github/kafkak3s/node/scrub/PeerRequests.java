@@ -186,13 +186,7 @@ final class PeerRequests {
   }
 
   private String fetchPage(String host) {
-    try {
-      return host.equals(context.node().host())
-          ? page()
-          : AgentPort.fetch(host, PAGE).orElse("");
-    } catch (IOException e) {
-      return "";
-    }
+    return host.equals(context.node().host()) ? page() : AgentPort.fetchOrEmpty(host, PAGE);
   }
 
   /** Returns the rest of each line of one type, by its second word. */

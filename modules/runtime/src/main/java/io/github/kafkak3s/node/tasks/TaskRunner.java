@@ -95,7 +95,7 @@ public final class TaskRunner {
     runner.start();
   }
 
-  private static Thread newDaemon(String name, Runnable body) {
+  public static Thread newDaemon(String name, Runnable body) {
     Thread thread = new Thread(body, name);
     thread.setDaemon(true);
     return thread;

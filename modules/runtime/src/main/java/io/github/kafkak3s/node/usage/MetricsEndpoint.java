@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node.usage;
 
+import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,7 @@ public final class MetricsEndpoint {
       0,
       TimeUnit.SECONDS,
       new ArrayBlockingQueue<>(MAX_CONNECTIONS),
-      MetricsEndpoint::newThread,
+      task -> TaskRunner.newDaemon("usage-request", task),
       new ThreadPoolExecutor.DiscardOldestPolicy());
   private final ServerSocket server;
   private final UnaryOperator<String> pages;
@@ -43,12 +44,6 @@ public final class MetricsEndpoint {
   public MetricsEndpoint(ServerSocket server, UnaryOperator<String> pages) {
     this.server = server;
     this.pages = pages;
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new Thread(task, "usage-request");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Waits for a connection, and answers its first request in the background. Not thread-safe. */

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,6 +18,19 @@ public final class ServiceReport {
   public static final long PAUSE_MILLIS = 10_000;
 
   private static final int SAMPLES_PER_MINUTE = 7;
+  private static final Map<String, BrokerMetric> BYTE_RATES = Map.of(
+      "traffic.bytesIn", BrokerMetric.BYTES_IN,
+      "traffic.bytesOut", BrokerMetric.BYTES_OUT,
+      "traffic.replicationBytesIn", BrokerMetric.REPLICATION_BYTES_IN);
+  // Several threads sync at once, so these can exceed 100.
+  private static final Map<String, BrokerMetric> TIME_SHARES = Map.of(
+      "sync.busyPercent", BrokerMetric.SYNC_MILLIS,
+      "sync.cpuWaitPercent", BrokerMetric.CPU_WAIT_MILLIS);
+  private static final Map<String, BrokerMetric> FAILURES = Map.of(
+      "cleaner.uncleanablePartitions", BrokerMetric.UNCLEANABLE_PARTITIONS,
+      "cleaner.deadThreads", BrokerMetric.DEAD_CLEANER_THREADS,
+      "fetcher.failedPartitions", BrokerMetric.FAILED_FETCH_PARTITIONS,
+      "fetcher.deadThreads", BrokerMetric.DEAD_FETCHER_THREADS);
 
   private static final class Sample {
     private final long nanos;
@@ -40,6 +54,8 @@ public final class ServiceReport {
     reports.addGauge("log_sync_seconds", () -> toSeconds(latest.get("sync.micros")));
     reports.addGauge("uncleanable_partitions", () -> latest.get("cleaner.uncleanablePartitions"));
     reports.addGauge("failed_fetch_partitions", () -> latest.get("fetcher.failedPartitions"));
+    reports.addGauge("dead_cleaner_threads", () -> latest.get("cleaner.deadThreads"));
+    reports.addGauge("dead_fetcher_threads", () -> latest.get("fetcher.deadThreads"));
   }
 
   Map<String, Long> latest() {
@@ -69,42 +85,38 @@ public final class ServiceReport {
 
   private Map<String, Long> summarize(long millis) {
     Map<String, Long> values = new HashMap<>();
-    values.put("traffic.bytesIn", increase(BrokerMetric.BYTES_IN) * 1_000 / millis);
-    values.put("traffic.bytesOut", increase(BrokerMetric.BYTES_OUT) * 1_000 / millis);
-    values.put(
-        "traffic.replicationBytesIn", increase(BrokerMetric.REPLICATION_BYTES_IN) * 1_000 / millis);
+    BYTE_RATES.forEach((key, metric) ->
+        increase(metric).ifPresent(bytes -> values.put(key, bytes * 1_000 / millis)));
+    TIME_SHARES.forEach(
+        (key, metric) -> increase(metric).ifPresent(time -> values.put(key, time * 100 / millis)));
+    FAILURES.forEach((key, metric) -> lasting(metric).ifPresent(count -> values.put(key, count)));
     putMean(values, "produce", BrokerMetric.PRODUCE_REQUESTS, BrokerMetric.PRODUCE_MILLIS);
     putMean(values, "sync", BrokerMetric.SYNCS, BrokerMetric.SYNC_MILLIS);
-    // Several threads sync at once, so these can exceed 100.
-    values.put("sync.busyPercent", increase(BrokerMetric.SYNC_MILLIS) * 100 / millis);
-    values.put("sync.cpuWaitPercent", increase(BrokerMetric.CPU_WAIT_MILLIS) * 100 / millis);
-    values.put("cleaner.uncleanablePartitions", lasting(BrokerMetric.UNCLEANABLE_PARTITIONS));
-    values.put("cleaner.deadThreads", lasting(BrokerMetric.DEAD_CLEANER_THREADS));
-    values.put("fetcher.failedPartitions", lasting(BrokerMetric.FAILED_FETCH_PARTITIONS));
-    values.put("fetcher.deadThreads", lasting(BrokerMetric.DEAD_FETCHER_THREADS));
     return values;
   }
 
   private void putMean(
       Map<String, Long> values, String prefix, BrokerMetric events, BrokerMetric millis) {
-    long count = increase(events);
+    long count = increase(events).orElse(0L);
     values.put(prefix + ".count", count);
     if (count > 0) {
-      values.put(prefix + ".micros", increase(millis) * 1_000 / count);
+      increase(millis).ifPresent(total -> values.put(prefix + ".micros", total * 1_000 / count));
     }
   }
 
   /** The CPU wait falls when a thread ends. */
-  private long increase(BrokerMetric counter) {
-    return Math.max(
-        0, samples.getLast().values.get(counter) - samples.getFirst().values.get(counter));
+  private Optional<Long> increase(BrokerMetric counter) {
+    return Optional.ofNullable(samples.getLast().values.get(counter))
+        .map(last -> Math.max(0, last - samples.getFirst().values.getOrDefault(counter, 0L)));
   }
 
   /** Returns the value that a gauge has kept for a minute. Leader changes raise some briefly. */
-  private long lasting(BrokerMetric gauge) {
-    if (samples.size() < SAMPLES_PER_MINUTE) {
-      return 0;
+  private Optional<Long> lasting(BrokerMetric gauge) {
+    if (!samples.getLast().values.containsKey(gauge)) {
+      return Optional.empty();
     }
-    return samples.stream().mapToLong(sample -> sample.values.get(gauge)).min().orElseThrow();
+    return samples.size() < SAMPLES_PER_MINUTE
+        ? Optional.of(0L)
+        : samples.stream().map(sample -> sample.values.getOrDefault(gauge, 0L)).min(Long::compare);
   }
 }

@@ -47,6 +47,26 @@ class ServiceReportTest {
   }
 
   @Test
+  void leavesOutMetricsThatKafkaLacks() {
+    report.add(0, Map.of());
+    report.add(
+        TimeUnit.SECONDS.toNanos(10),
+        Map.of(BrokerMetric.BYTES_IN, 50L, BrokerMetric.DEAD_FETCHER_THREADS, 0L));
+
+    assertEquals(
+        Map.of(
+            "traffic.bytesIn",
+            5L,
+            "fetcher.deadThreads",
+            0L,
+            "produce.count",
+            0L,
+            "sync.count",
+            0L),
+        report.latest());
+  }
+
+  @Test
   void reportsFailedPartitionOnlyAfterMinute() {
     sample(1, Map.of(BrokerMetric.FAILED_FETCH_PARTITIONS, 2L));
 
