@@ -39,27 +39,25 @@ record LoggingFile(String key, String text, String jvmOption) {
       String key = "log4j2.yaml";
       return new LoggingFile(
           key,
-          renderLog4j2Config(logging, rejectsWrites, hiddenRequests(cluster)),
+          renderLog4j2Config(logging, rejectsWrites, hidesAclQueries(cluster)),
           "-Dlog4j2.configurationFile=" + MountPaths.configFilePath(key));
     }
     String key = "log4j.properties";
     return new LoggingFile(
         key,
-        renderLog4j1Config(logging, rejectsWrites, hiddenRequests(cluster)),
+        renderLog4j1Config(logging, rejectsWrites, hidesAclQueries(cluster)),
         "-Dlog4j.configuration=file:" + MountPaths.configFilePath(key));
   }
 
-  /** Without ACLs, the space guard fails these requests. Plain Kafka does too, but logs nothing. */
-  private static List<String> hiddenRequests(Cluster cluster) {
+  /** Without ACLs, the space guard fails ACL queries. Plain Kafka does too, but logs nothing. */
+  private static boolean hidesAclQueries(Cluster cluster) {
     boolean hasNoAcls = cluster.brokers().stream()
         .noneMatch(broker -> broker.options().containsKey(AuthorizerSettings.CLASS_NAME_PROPERTY));
-    return cluster.has(Feature.QUIET_ACL_REQUESTS) && hasNoAcls
-        ? List.of("DESCRIBE_ACLS", "CREATE_ACLS", "DELETE_ACLS")
-        : List.of();
+    return cluster.has(Feature.QUIET_ACL_REQUESTS) && hasNoAcls;
   }
 
   private static String renderLog4j2Config(
-      LoggingSpec logging, boolean rejectsWrites, List<String> hiddenRequests) {
+      LoggingSpec logging, boolean rejectsWrites, boolean hidesAclQueries) {
     Map<String, Object> root =
         Json.object("level", logging.rootLevel(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
@@ -75,7 +73,7 @@ record LoggingFile(String key, String text, String jvmOption) {
         : Map.of("pattern", PATTERN);
     Map<String, Object> console = Json.object("name", "STDOUT", "PatternLayout", layout);
     if (rejectsWrites) {
-      console.put("Filters", spaceGuardFilters(hiddenRequests));
+      console.put("Filters", spaceGuardFilters(hidesAclQueries));
     }
     Map<String, Object> configuration =
         Json.object("Appenders", Map.of("Console", console), "Loggers", loggers);
@@ -83,14 +81,13 @@ record LoggingFile(String key, String text, String jvmOption) {
   }
 
   /**
-   * Drops the hidden requests, accepts all other entries, and then limits rejected writes to three
+   * Drops hidden ACL queries, accepts all other entries, and then limits rejected writes to three
    * in three minutes.
    */
-  private static Map<String, Object> spaceGuardFilters(List<String> hiddenRequests) {
+  private static Map<String, Object> spaceGuardFilters(boolean hidesAclQueries) {
     Object filters = requestFilter("PRODUCE", "NEUTRAL", "ACCEPT");
-    if (!hiddenRequests.isEmpty()) {
-      String names = "(" + String.join("|", hiddenRequests) + ")";
-      filters = List.of(requestFilter(names, "DENY", "NEUTRAL"), filters);
+    if (hidesAclQueries) {
+      filters = List.of(requestFilter("DESCRIBE_ACLS", "DENY", "NEUTRAL"), filters);
     }
     return Json.object(
         "RegexFilter",
@@ -100,8 +97,8 @@ record LoggingFile(String key, String text, String jvmOption) {
   }
 
   private static Map<String, Object> requestFilter(
-      String names, String onMatch, String onMismatch) {
-    String regex = "(?s).{0,40}" + FAILED_REQUEST.replace("(", "[(]") + names + ",.*";
+      String request, String onMatch, String onMismatch) {
+    String regex = "(?s).{0,40}" + FAILED_REQUEST.replace("(", "[(]") + request + ",.*";
     return Json.object("regex", regex, "onMatch", onMatch, "onMismatch", onMismatch);
   }
 
@@ -113,7 +110,7 @@ record LoggingFile(String key, String text, String jvmOption) {
   }
 
   private static String renderLog4j1Config(
-      LoggingSpec logging, boolean rejectsWrites, List<String> hiddenRequests) {
+      LoggingSpec logging, boolean rejectsWrites, boolean hidesAclQueries) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("log4j.rootLogger", logging.rootLevel() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");
@@ -122,7 +119,9 @@ record LoggingFile(String key, String text, String jvmOption) {
     if (rejectsWrites) {
       // log4j 1 cannot limit a rate. The agent logs when rejections begin and end.
       dropRequest("rejectedWrites", "PRODUCE", lines);
-      hiddenRequests.forEach(request -> dropRequest(request, request, lines));
+      if (hidesAclQueries) {
+        dropRequest("aclQueries", "DESCRIBE_ACLS", lines);
+      }
     }
     for (Map.Entry<String, String> level : logging.levelsByLogger().entrySet()) {
       lines.put("log4j.logger." + level.getKey(), level.getValue());

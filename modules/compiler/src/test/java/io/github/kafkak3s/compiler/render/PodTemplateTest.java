@@ -41,6 +41,9 @@ class PodTemplateTest {
         log4j.appender.stdout.filter.rejectedWrites=org.apache.log4j.varia.StringMatchFilter
         log4j.appender.stdout.filter.rejectedWrites.StringToMatch=Unexpected error handling request RequestHeader(apiKey=PRODUCE,
         log4j.appender.stdout.filter.rejectedWrites.AcceptOnMatch=false
+        log4j.appender.stdout.filter.aclQueries=org.apache.log4j.varia.StringMatchFilter
+        log4j.appender.stdout.filter.aclQueries.StringToMatch=Unexpected error handling request RequestHeader(apiKey=DESCRIBE_ACLS,
+        log4j.appender.stdout.filter.aclQueries.AcceptOnMatch=false
         log4j.logger.kafka.request.logger=DEBUG
         """, data.get("log4j.properties"));
   }

@@ -24,9 +24,7 @@ class RejectedWriteLogTest {
         public static void main(String[] arguments) {
           var log = org.slf4j.LoggerFactory.getLogger("kafka.server.KafkaApis");
           String start = "[KafkaApi-100] Unexpected error handling request RequestHeader(apiKey=";
-          for (String request : new String[] {"DESCRIBE_ACLS", "CREATE_ACLS", "DELETE_ACLS"}) {
-            log.error(start + request + ", clientId=a)", new Exception("no authorizer"));
-          }
+          log.error(start + "DESCRIBE_ACLS, clientId=a)", new Exception("no authorizer"));
           for (int i = 0; i < 20; i++) {
             log.error(start + "PRODUCE, clientId=a\\nb) -- {acks=-1}", new Exception("full"));
             log.error(start + "FETCH, clientId=a)", new Exception("other"));
@@ -58,17 +56,18 @@ class RejectedWriteLogTest {
     assertEquals(entries, count(lines, "apiKey=PRODUCE"), lines::toString);
     assertEquals(20, count(lines, "apiKey=FETCH"), lines::toString);
     assertEquals(20, count(lines, "unrelated"), lines::toString);
-    int aclErrors = hasGuard ? 0 : 3;
+    int aclErrors = hasGuard ? 0 : 1;
     assertEquals(aclErrors, count(lines, "_ACLS"), lines::toString);
     assertEquals(entries + aclErrors + 20, count(lines, "ERROR"), lines::toString);
   }
 
   @Test
   void keepsAclErrorsOfClusterWithAcls() throws Exception {
-    Cluster cluster = Clusters.minimalCluster("spec: {tls: {secret: tls}, authentication: scram-sha-512}");
+    Cluster cluster =
+        Clusters.minimalCluster("spec: {tls: {secret: tls}, authentication: scram-sha-512}");
 
     assertEquals(
-        3, count(logFlood(LoggingFile.of(cluster, cluster.pools().get(0)), "4.3.1"), "_ACLS"));
+        1, count(logFlood(LoggingFile.of(cluster, cluster.pools().get(0)), "4.3.1"), "_ACLS"));
   }
 
   private List<String> logFlood(LoggingFile config, String release) throws Exception {

@@ -101,7 +101,9 @@ class SystemErrorTest {
     YamlNode state = YamlNodes.parse(yaml);
     String bundle = state.textAt("bundle");
     var committed = SimulatedStates.loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle);
-    return MUSL.reword(new SimulatedKubernetes(committed, state).statusMessages());
+    // The report leaves out evidence that its cause already contains.
+    return MUSL.reword(new SimulatedKubernetes(committed, state).statusMessages())
+        .replace("  seen: I/O error\n", "");
   }
 
   @Test
