@@ -100,9 +100,12 @@ data:
             pattern: "[%d] %p %m (%c)%n"
           Filters:
             RegexFilter:
-              regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=PRODUCE,.*
-              onMatch: NEUTRAL
-              onMismatch: ACCEPT
+              - regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=DESCRIBE_ACLS,.*
+                onMatch: DENY
+                onMismatch: NEUTRAL
+              - regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=PRODUCE,.*
+                onMatch: NEUTRAL
+                onMismatch: ACCEPT
             BurstFilter:
               level: ERROR
               rate: "0.0166"

@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: dc8b1e4edd1fa39629447482988feb86e1d8a076185e4add6d45d965c538854b
+    kafka-k3s/jar-sha256: c423a12c74bd6e550423953064b920d507f2655bc953091a95a4f6d295316fae
 binaryData:
-  node-2-dc8b1e4edd1fa396.jar: BASE64
+  node-2-c423a12c74bd6e55.jar: BASE64

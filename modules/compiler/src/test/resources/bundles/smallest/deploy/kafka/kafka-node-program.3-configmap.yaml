@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: b38cf470ebf21bfa15b0243da35e965b6e0d1a6153c4a5f7ebc6edecc64d32af
+    kafka-k3s/jar-sha256: cecffec092b6cf34e1768edaa4271134af2b031795cdd2777e8e08657bcd2f52
 binaryData:
-  node-3-b38cf470ebf21bfa.jar: BASE64
+  node-3-cecffec092b6cf34.jar: BASE64

@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
-    kafka-k3s/program-version: "11"
+    kafka-k3s/jar-sha256: f08b104f277fa5cfc0cd3987c69cea2d29a9e228c1dd2ebb67071a02a4d67026
+    kafka-k3s/program-version: "12"
 binaryData:
   node.jar: BASE64

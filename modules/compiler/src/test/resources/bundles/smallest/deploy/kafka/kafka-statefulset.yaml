@@ -40,8 +40,8 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 2092ae76db071487c9fc6f6b23692aca266e05dede16578c94cce6d638a304f2
-        kafka-k3s/agent-jar: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
+        kafka-k3s/config-sha256: 1553355e48f3e86594baa94e9bf9de71981341340016368aea36e1b26bd215da
+        kafka-k3s/agent-jar: f08b104f277fa5cfc0cd3987c69cea2d29a9e228c1dd2ebb67071a02a4d67026
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
