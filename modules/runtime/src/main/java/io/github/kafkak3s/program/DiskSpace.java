@@ -53,4 +53,22 @@ public final class DiskSpace {
   public long writeLimit() {
     return evictionLimit() + margin();
   }
+
+  /** Returns the bytes by which a disk must clear a limit, so that writes do not resume briefly. */
+  public long hysteresis() {
+    return margin() / 4;
+  }
+
+  /** Returns the free bytes from which a full disk takes writes again. */
+  public long resumeLimit() {
+    return writeLimit() + hysteresis();
+  }
+
+  /**
+   * Returns the bytes that a move or a restore may use, which is negative on a disk that is too
+   * full. They leave a tenth of the disk free, and stay half a margin above the write limit.
+   */
+  public long spareBytes() {
+    return free - Math.max(total / 10, writeLimit() + margin() / 2);
+  }
 }

@@ -28,13 +28,12 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** What clients can and cannot do while a broker rejects writes. */
 record ClosedGateCases(GuardedBroker broker) {
@@ -53,7 +52,8 @@ record ClosedGateCases(GuardedBroker broker) {
       transactions.send(new ProducerRecord<>(topic, "before")).get();
       broker.fillDisk();
 
-      assertFails(KafkaStorageException.class, producer.send(new ProducerRecord<>(topic, "no")));
+      assertFails(
+          NotEnoughReplicasException.class, producer.send(new ProducerRecord<>(topic, "no")));
       transactions.commitTransaction();
       assertEquals("before", readAndCommitOneRecord(topic));
       broker.createTopic(BackupLedger.TOPIC, 1, Map.of());
@@ -75,8 +75,7 @@ record ClosedGateCases(GuardedBroker broker) {
         "earliest",
         "isolation.level",
         "read_committed");
-    try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-        broker.clientConfig(settings), new StringDeserializer(), new StringDeserializer())) {
+    try (KafkaConsumer<String, String> consumer = broker.consumer(settings)) {
       consumer.subscribe(List.of(topic));
       String value = Polling.await("a record")
           .pollInSameThread()
@@ -94,7 +93,8 @@ record ClosedGateCases(GuardedBroker broker) {
     broker.createTopic("audit", 1, Map.of());
     try (KafkaProducer<String, String> producer = broker.producer(NO_RETRIES)) {
       broker.fillDisk();
-      assertFails(KafkaStorageException.class, producer.send(new ProducerRecord<>("audit", "no")));
+      assertFails(
+          NotEnoughReplicasException.class, producer.send(new ProducerRecord<>("audit", "no")));
       double closed = closedConnections(producer);
 
       broker.freeDisk();

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
@@ -35,11 +37,10 @@ public final class GuardedBroker implements AutoCloseable {
       metadata: {name: kafka, namespace: kafka}
       spec:
         version: %s
-        nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
+        nodePools: {kafka: {replicas: 1, storage: {size: 1Gi}}}
         config:
           log.retention.check.interval.ms: 1000
           log.initial.task.delay.ms: 0
-          log.segment.delete.delay.ms: 0
           offsets.topic.num.partitions: 1
           transaction.state.log.num.partitions: 1
       """;
@@ -58,11 +59,20 @@ public final class GuardedBroker implements AutoCloseable {
     this.cluster = cluster;
   }
 
+  /** Starts a broker that takes 40 MiB of records. */
   public static GuardedBroker start(String release, Access access) throws Exception {
+    return start(release, access, DISK_MEBIBYTES, 80);
+  }
+
+  /** Starts a broker that has the config for a volume of 1Gi. */
+  public static GuardedBroker start(String release, Access access, int diskMib, int freeMib)
+      throws Exception {
     GuardedBroker broker =
         new GuardedBroker(GeneratedCluster.of(release, KAFKA_YAML.formatted(release)));
     try {
+      broker.disk.mount(broker.volume(), diskMib);
       broker.boot(access);
+      broker.leaveFree(freeMib, "other-program");
       return broker;
     } catch (Exception | AssertionError e) {
       broker.close();
@@ -71,7 +81,6 @@ public final class GuardedBroker implements AutoCloseable {
   }
 
   private void boot(Access access) throws Exception {
-    disk.mount(volume(), DISK_MEBIBYTES);
     BareNode node = node();
     cluster.formatDisk("kafka-0");
     Authorizer authorizer =
@@ -87,7 +96,6 @@ public final class GuardedBroker implements AutoCloseable {
         node.agentJvmOption() + " -Dkafka-k3s.spaceGuard=true -Dkafka-k3s.startProgress=true");
     node.addVariable("USAGE_PORT", Integer.toString(AGENT_PORT));
     GeneratedCluster.awaitReady(node.start());
-    leaveFree(80, "other-program");
   }
 
   public GeneratedCluster cluster() {
@@ -98,7 +106,7 @@ public final class GuardedBroker implements AutoCloseable {
     return cluster.node("kafka-0");
   }
 
-  private Path volume() throws IOException {
+  public Path volume() throws IOException {
     return cluster.volumeDirectory("kafka-0");
   }
 
@@ -114,7 +122,7 @@ public final class GuardedBroker implements AutoCloseable {
   }
 
   /** Fills the disk with another program's file, and waits until writes are rejected. */
-  void fillDisk() throws IOException {
+  public void fillDisk() throws IOException {
     leaveFree(30, "filler");
     awaitRejecting(true);
   }
@@ -136,7 +144,7 @@ public final class GuardedBroker implements AutoCloseable {
     return AgentPort.get(node().address(), AGENT_PORT, "", 60_000);
   }
 
-  String bootstrapServer() {
+  public String bootstrapServer() {
     return node().address() + ":" + CLIENT_PORT;
   }
 
@@ -146,13 +154,18 @@ public final class GuardedBroker implements AutoCloseable {
     return config;
   }
 
-  Admin admin() {
+  public Admin admin() {
     return Admin.create(clientConfig(Map.of()));
   }
 
   public KafkaProducer<String, String> producer(Map<String, ?> settings) {
     return new KafkaProducer<>(
         clientConfig(settings), new StringSerializer(), new StringSerializer());
+  }
+
+  KafkaConsumer<String, String> consumer(Map<String, ?> settings) {
+    return new KafkaConsumer<>(
+        clientConfig(settings), new StringDeserializer(), new StringDeserializer());
   }
 
   public void createTopic(String name, int partitions, Map<String, String> config)

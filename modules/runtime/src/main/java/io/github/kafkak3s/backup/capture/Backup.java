@@ -38,7 +38,7 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class Backup {
   private interface LedgerAction {
-    void run() throws BackupException, ExecutionException, InterruptedException;
+    void run() throws IOException, ExecutionException, InterruptedException;
   }
 
   private final Admin admin;
@@ -46,6 +46,7 @@ public final class Backup {
   private final String broker;
   private final List<Disk> disks;
   private final Report report;
+  private final BackupRoom room;
   private final Restic restic;
   private final BackupLedger ledger;
   private final History history;
@@ -61,7 +62,8 @@ public final class Backup {
     this.broker = broker;
     this.disks = disks;
     this.report = report;
-    this.restic = new Restic(settings, () -> Disk.requireRoomForBackup(disks), report);
+    this.room = new BackupRoom(disks);
+    this.restic = new Restic(settings, room::check, report);
     this.ledger = new BackupLedger(settings.clientConfig());
     this.history = new History(admin, settings, ledger, restic, report);
     this.stateFile = disks.get(0).workDirectory().resolve("previous-backup.properties");
@@ -141,7 +143,7 @@ public final class Backup {
     ifLedgerAvailable(() -> awaitTurn(turn));
     report.markRunning("Uploading the backup of " + broker + ".");
     upload(historyId, labels, capture.time(), verifier);
-    List<String> damage = verifier.finish(verifiedFile);
+    List<String> damage = verifier.finish(verifiedFile, room);
 
     PropertyTree state = new PropertyTree();
     state.put("history", historyId);
@@ -180,11 +182,11 @@ public final class Backup {
   }
 
   private void awaitTurn(UploadTurn turn)
-      throws BackupException, ExecutionException, InterruptedException {
+      throws IOException, ExecutionException, InterruptedException {
     Optional<String> ahead = turn.findBrokerAhead(admin);
     while (ahead.isPresent()) {
       report.markRunning("Waiting for the upload of " + ahead.get() + ".");
-      Disk.requireRoomForBackup(disks);
+      room.check();
       Thread.sleep(2 * Requests.POLL_MILLIS);
       ahead = turn.findBrokerAhead(admin);
     }
@@ -214,14 +216,14 @@ public final class Backup {
    * Records the backed-up topics in the ledger topic, so that the provisioner does not recreate
    * them as empty topics if they disappear.
    */
-  private void recordTopics(Manifest manifest) throws BackupException, InterruptedException {
+  private void recordTopics(Manifest manifest) throws IOException, InterruptedException {
     String expiry = Instant.now().plus(settings.retention()).toString();
     Map<String, String> entries = new HashMap<>();
     manifest.topicNames().forEach(topic -> entries.put(BackupLedger.topicKey(topic), expiry));
     ifLedgerAvailable(() -> ledger.write(entries));
   }
 
-  private void ifLedgerAvailable(LedgerAction action) throws BackupException, InterruptedException {
+  private void ifLedgerAvailable(LedgerAction action) throws IOException, InterruptedException {
     try {
       if (isLedgerAvailable) {
         action.run();

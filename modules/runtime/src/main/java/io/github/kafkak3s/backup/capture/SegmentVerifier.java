@@ -92,8 +92,9 @@ final class SegmentVerifier {
    *
    * @param list the file in which to list the intact segments for the next backup
    */
-  List<String> finish(Path list) throws IOException {
+  List<String> finish(Path list, BackupRoom room) throws IOException {
     for (Path file : List.copyOf(pending.keySet())) {
+      room.check();
       verify(file);
     }
     verified.write(list);

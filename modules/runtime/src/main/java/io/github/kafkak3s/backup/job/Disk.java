@@ -15,21 +15,12 @@ import java.util.stream.Stream;
  * because Kafka rejects unknown directories there.
  */
 public final class Disk {
-  /**
-   * The percentage of a volume below which a restore stops. A broker exits if its disk is full, and
-   * K3s evicts pods when 5% are free.
-   */
-  private static final int RESERVED_PERCENT = 10;
-
   private final Path volume;
   private final Path logDirectory;
   private final LongSupplier spareBytes;
 
   public Disk(Path volume, Path logDirectory) {
-    this(
-        volume,
-        logDirectory,
-        () -> spareBytes(volume.toFile().getUsableSpace(), volume.toFile().getTotalSpace()));
+    this(volume, logDirectory, () -> DiskSpace.of(volume).spareBytes());
   }
 
   public Disk(Path volume, Path logDirectory, LongSupplier spareBytes) {
@@ -42,6 +33,10 @@ public final class Disk {
   public static Disk parse(String argument) {
     String[] paths = argument.split("=", 2);
     return new Disk(Path.of(paths[0]), Path.of(paths[1]));
+  }
+
+  public Path volume() {
+    return volume;
   }
 
   public Path logDirectory() {
@@ -77,46 +72,25 @@ public final class Disk {
     return spareBytes.getAsLong();
   }
 
-  public static long spareBytes(long usable, long total) {
-    return usable - total / 100 * RESERVED_PERCENT;
-  }
-
-  /** Returns whether Kafka is about to delete replicas, which it does a minute after a move. */
+  /** Returns whether Kafka is about to delete replicas, which it does shortly after a move. */
   public boolean hasPendingDeletions() throws IOException {
     return list(logDirectory).stream().anyMatch(each -> each.toString().endsWith("-delete"));
-  }
-
-  /**
-   * Fails shortly before the kubelet would evict pods. A backup only keeps deleted segments on the
-   * disk, and must still work while the brokers reject writes.
-   */
-  public static void requireRoomForBackup(List<Disk> disks) throws BackupException {
-    for (Disk disk : disks) {
-      DiskSpace space = DiskSpace.of(disk.volume);
-      if (!hasRoomForBackup(space)) {
-        throw noRoom(
-            "The disk " + disk.volume + " has only " + (space.free() >> 20) + " MiB free.");
-      }
-    }
-  }
-
-  static boolean hasRoomForBackup(DiskSpace space) {
-    return space.free() >= space.evictionLimit() + space.margin() / 4;
   }
 
   public static void requireRoomForRestore(List<Disk> disks) throws BackupException {
     for (Disk disk : disks) {
       if (disk.spareBytes() < 0) {
-        throw noRoom(
-            "Less than " + RESERVED_PERCENT + "% of the disk " + disk.volume + " is free.");
+        throw disk.noRoom();
       }
     }
   }
 
-  private static BackupException noRoom(String reason) {
+  /** Returns the failure of a Job that must leave the remaining space to the broker. */
+  public BackupException noRoom() {
     return new BackupException(
         FailureKind.NO_ROOM,
-        reason + " Stopped to keep the broker running. Free space or enlarge the disk.");
+        "The disk " + volume + " has only " + (DiskSpace.of(volume).free() >> 20) + " MiB free."
+            + " Stopped to keep the broker running. Free space or enlarge the disk.");
   }
 
   /**

@@ -61,7 +61,7 @@ public final class Restic {
     /** For a Job that mounts no disk of a broker. */
     SpaceCheck NONE = () -> {};
 
-    void run() throws BackupException;
+    void run() throws IOException;
   }
 
   /** Receives the progress of a command while restic runs. */

@@ -13,6 +13,7 @@ import io.github.kafkak3s.backup.job.Settings.Waiver;
 import io.github.kafkak3s.backup.repository.Origins;
 import io.github.kafkak3s.backup.repository.Restic;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.DiskSpace;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
 import io.github.kafkak3s.program.placement.PlacementException;
@@ -189,7 +190,8 @@ final class TopicLoader {
         admin.describeLogDirs(brokers).allDescriptions().get().values()) {
       for (LogDirDescription each : directories.values()) {
         spare += Math.max(
-            0, Disk.spareBytes(each.usableBytes().orElse(0), each.totalBytes().orElse(0)));
+            0,
+            new DiskSpace(each.totalBytes().orElse(0), each.usableBytes().orElse(0)).spareBytes());
       }
     }
     return spare;

@@ -10,7 +10,8 @@ import java.util.Optional;
  */
 public final class ClusterView {
   private volatile boolean isCaughtUp;
-  private volatile boolean hasOfflinePartitions;
+  private volatile List<PartitionState> partitions = List.of();
+  private volatile Map<Integer, Boolean> isCaughtUpByVoter = Map.of();
   private volatile Map<Integer, String> brokers = Map.of();
   private volatile List<String> controllers = List.of();
   private volatile Optional<String> partitionUnderRepair = Optional.empty();
@@ -29,9 +30,20 @@ public final class ClusterView {
     this.partitionUnderRepair = partition;
   }
 
-  /** Returns whether a partition of this broker has no leader. */
-  public boolean hasOfflinePartitions() {
-    return hasOfflinePartitions;
+  /** Returns all partitions of the cluster, or none until this broker has started. */
+  public List<PartitionState> partitions() {
+    return partitions;
+  }
+
+  /** Returns whether a partition of a broker has no leader. */
+  public boolean hasOfflinePartitions(int broker) {
+    return partitions.stream()
+        .anyMatch(each -> each.isOffline() && each.replicas().contains(broker));
+  }
+
+  /** Returns the state of each voter, by node id, as the active controller has last reported it. */
+  public Map<Integer, Boolean> isCaughtUpByVoter() {
+    return isCaughtUpByVoter;
   }
 
   /**
@@ -49,9 +61,9 @@ public final class ClusterView {
     return controllers;
   }
 
-  public void setBrokers(Map<Integer, String> addresses, boolean hasOfflinePartitions) {
+  public void setBrokers(Map<Integer, String> addresses, List<PartitionState> partitions) {
+    this.partitions = partitions;
     this.brokers = Map.copyOf(addresses);
-    this.hasOfflinePartitions = hasOfflinePartitions;
   }
 
   /** Returns whether this Kafka node had caught up with the metadata log at its last check. */
@@ -59,7 +71,9 @@ public final class ClusterView {
     return isCaughtUp;
   }
 
-  public void setControllers(List<String> addresses, boolean isCaughtUp) {
+  public void setControllers(
+      List<String> addresses, Map<Integer, Boolean> isCaughtUpByVoter, boolean isCaughtUp) {
+    this.isCaughtUpByVoter = isCaughtUpByVoter;
     this.isCaughtUp = isCaughtUp;
     this.controllers = List.copyOf(addresses);
   }

@@ -3,12 +3,14 @@ package io.github.kafkak3s.node.readiness;
 import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.PartitionState;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +22,6 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 
 /**
@@ -46,8 +46,7 @@ public final class LocalReplicaSyncCheck {
   private boolean hasResponded;
   private boolean hasBeenInSync;
   private long leadersDue;
-  private int partitionsInCluster;
-  private boolean hasOfflinePartitions;
+  private List<PartitionState> partitions = List.of();
   private final Map<Integer, String> brokerAddresses = new HashMap<>();
   private Set<TopicPartition> beingAdded = Set.of();
 
@@ -78,7 +77,8 @@ public final class LocalReplicaSyncCheck {
     for (MetadataResponseBroker each : metadata.brokers()) {
       brokerAddresses.put(each.nodeId(), each.host() + ":" + each.port());
     }
-    Optional<String> reason = describeLaggingReplicas(metadata);
+    partitions = PartitionState.allIn(metadata);
+    Optional<String> reason = describeLaggingReplicas();
     if (reason.isEmpty() && metadata.brokers().find(id) == null) {
       return Optional.of(pod + " is fenced by the controller");
     }
@@ -90,38 +90,30 @@ public final class LocalReplicaSyncCheck {
    * Returns the number of partitions in the last response, which determines the cost of a check.
    */
   public int partitionsInCluster() {
-    return partitionsInCluster;
+    return partitions.size();
   }
 
   /** Copies the facts of the last response to a view. */
   public void update(ClusterView view) {
-    view.setBrokers(brokerAddresses, hasOfflinePartitions);
+    view.setBrokers(brokerAddresses, partitions);
   }
 
   public void close() {
     broker.close();
   }
 
-  private Optional<String> describeLaggingReplicas(MetadataResponseData metadata) {
+  private Optional<String> describeLaggingReplicas() {
     boolean waitsForLeaders = !hasBeenInSync && System.nanoTime() - leadersDue < 0;
     Map<TopicPartition, Integer> leadersOfLagging = new LinkedHashMap<>();
     int replicas = 0;
-    boolean isAnyOffline = false;
-    partitionsInCluster = 0;
-    for (MetadataResponseTopic topic : metadata.topics()) {
-      for (MetadataResponsePartition partition : topic.partitions()) {
-        partitionsInCluster++;
-        if (partition.replicaNodes().contains(id)) {
-          replicas++;
-          isAnyOffline |= partition.leaderId() < 0;
-          if (partition.leaderId() < 0 ? waitsForLeaders : !partition.isrNodes().contains(id)) {
-            leadersOfLagging.put(
-                new TopicPartition(topic.name(), partition.partitionIndex()), partition.leaderId());
-          }
+    for (PartitionState partition : partitions) {
+      if (partition.replicas().contains(id)) {
+        replicas++;
+        if (partition.isOffline() ? waitsForLeaders : !partition.isInSync(id)) {
+          leadersOfLagging.put(partition.id(), partition.leader());
         }
       }
     }
-    hasOfflinePartitions = isAnyOffline;
     if (!leadersOfLagging.isEmpty()) {
       refreshReplicasBeingAdded();
       leadersOfLagging.keySet().removeAll(beingAdded);

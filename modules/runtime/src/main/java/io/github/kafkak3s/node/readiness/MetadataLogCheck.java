@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.Listener;
@@ -29,6 +30,7 @@ public final class MetadataLogCheck {
   private final Map<String, NodeConnection> controllers = new LinkedHashMap<>();
   private NodeConnection leader;
   private boolean wasCaughtUp;
+  private Map<Integer, Boolean> isCaughtUpByVoter = Map.of();
 
   public MetadataLogCheck(NodeProperties node) {
     this.node = node;
@@ -53,8 +55,11 @@ public final class MetadataLogCheck {
         DescribeQuorumResponseData quorum = RunningQuorum.describe(controller);
         leader = controller;
         addVotersOf(quorum);
-        wasCaughtUp =
-            isCaughtUp(node.nodeId(), quorum.topics().get(0).partitions().get(0));
+        PartitionData log = quorum.topics().get(0).partitions().get(0);
+        wasCaughtUp = isCaughtUp(node.nodeId(), log);
+        isCaughtUpByVoter = log.currentVoters().stream()
+            .collect(Collectors.toMap(
+                ReplicaState::replicaId, each -> isCaughtUp(each.replicaId(), log)));
         return wasCaughtUp
             ? Optional.empty()
             : Optional.of(node.pod() + " has not caught up with the metadata log");
@@ -68,7 +73,7 @@ public final class MetadataLogCheck {
 
   /** Copies the addresses of the known controllers to a view. */
   public void update(ClusterView view) {
-    view.setControllers(new ArrayList<>(controllers.keySet()), wasCaughtUp);
+    view.setControllers(new ArrayList<>(controllers.keySet()), isCaughtUpByVoter, wasCaughtUp);
   }
 
   /** Learns the addresses of voters that have joined a dynamic quorum since this node started. */

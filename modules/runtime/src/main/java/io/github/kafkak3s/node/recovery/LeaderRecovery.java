@@ -87,7 +87,7 @@ public final class LeaderRecovery {
     if (!view.isBrokerRunning()) {
       return PAUSE_MILLIS;
     }
-    if (!view.hasOfflinePartitions()
+    if (!view.hasOfflinePartitions(node.nodeId())
         && !request.isPending()
         && !mayBeReordered
         && blocked.isEmpty()) {

@@ -1,9 +1,8 @@
 package io.github.kafkak3s.node.space;
 
+import io.github.kafkak3s.node.common.HostAndPort;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ final class PeerDisks {
 
   private final Pages pages;
   private final LongSupplier nanoTime;
-  private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+  private final Map<Integer, Reading> readings = new ConcurrentHashMap<>();
   private final Map<String, Long> failureNanos = new HashMap<>();
 
   PeerDisks(Pages pages, LongSupplier nanoTime) {
@@ -45,9 +44,11 @@ final class PeerDisks {
     this.nanoTime = nanoTime;
   }
 
-  void update(Collection<String> hosts) {
+  /** Queries the agents at the given addresses, which are keyed by broker id. */
+  void update(Map<Integer, String> addresses) {
     failureNanos.values().removeIf(time -> nanoTime.getAsLong() - time >= RETRY_NANOS);
-    for (String host : hosts) {
+    for (int id : addresses.keySet()) {
+      String host = HostAndPort.host(addresses.get(id));
       if (failureNanos.containsKey(host)) {
         continue;
       }
@@ -55,7 +56,7 @@ final class PeerDisks {
         pages
             .fetch(host)
             .flatMap(PeerDisks::parse)
-            .ifPresent(fullness -> readings.put(host, new Reading(fullness, nanoTime.getAsLong())));
+            .ifPresent(fullness -> readings.put(id, new Reading(fullness, nanoTime.getAsLong())));
       } catch (IOException e) {
         failureNanos.put(host, nanoTime.getAsLong());
       }
@@ -68,11 +69,10 @@ final class PeerDisks {
         .findFirst();
   }
 
-  /** Returns the readings that have not expired. */
-  List<Fullness> current() {
-    return readings.values().stream()
-        .filter(reading -> nanoTime.getAsLong() - reading.nanos < EXPIRY_NANOS)
-        .map(reading -> reading.fullness)
-        .collect(Collectors.toList());
+  /** Returns the readings that have not expired, by broker id. */
+  Map<Integer, Fullness> current() {
+    return readings.entrySet().stream()
+        .filter(each -> nanoTime.getAsLong() - each.getValue().nanos < EXPIRY_NANOS)
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().fullness));
   }
 }

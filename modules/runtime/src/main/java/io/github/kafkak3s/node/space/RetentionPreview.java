@@ -23,10 +23,11 @@ import java.util.stream.Collectors;
  * space.topicBytes.TOPIC     the size of the topic's replicas
  * space.idleSeconds.TOPIC    the age of its newest record, which is negative in the future
  * space.frees.TOPIC.LIMIT    the bytes that retention.bytes=LIMIT deletes, if any
+ * space.snapshots            1 if the file system supports snapshots, which keep deleted files
  * </pre>
  */
 final class RetentionPreview {
-  private static final int MAX_TOPICS = 5;
+  private static final int MAX_TOPICS = 20;
   private static final long SMALLEST_LIMIT = 1L << 20;
 
   private RetentionPreview() {}
@@ -34,7 +35,9 @@ final class RetentionPreview {
   /** Returns the entries for the largest topics on the file system of a directory. */
   static Map<String, Long> ofFileSystem(Path directory) throws IOException {
     Map<String, Long> values = new TreeMap<>();
-    for (List<PartitionLog> logs : largestTopics(Files.getFileStore(directory))) {
+    FileStore fileSystem = Files.getFileStore(directory);
+    values.put("space.snapshots", List.of("btrfs", "zfs").contains(fileSystem.type()) ? 1L : 0L);
+    for (List<PartitionLog> logs : largestTopics(fileSystem)) {
       String topic = logs.get(0).id().topic();
       long newest = logs.stream().mapToLong(PartitionLog::newestTimestamp).max().orElseThrow();
       values.put("space.topicBytes." + topic, sizeOf(logs));

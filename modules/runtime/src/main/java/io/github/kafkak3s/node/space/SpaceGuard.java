@@ -2,7 +2,6 @@ package io.github.kafkak3s.node.space;
 
 import io.github.kafkak3s.node.common.AgentContext;
 import io.github.kafkak3s.node.common.AgentPort;
-import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.program.DiskSpace;
 import java.io.IOException;
@@ -11,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Measures a broker's disks, and opens or closes its {@link WriteGate}. The leader of a partition
@@ -23,7 +22,7 @@ public final class SpaceGuard {
   public static final long PREVIEW_PAUSE_MILLIS = 10_000;
 
   /** The pause between the readings of the peers while no disk is nearly full. */
-  private static final long RELAXED_PAUSE_MILLIS = 3_000;
+  private static final long RELAXED_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long CLOSED_RELEASE_PAUSE_MILLIS = 1_000;
   private static final String PAGE = "disk-space";
@@ -58,6 +57,7 @@ public final class SpaceGuard {
       new PeerDisks(host -> AgentPort.fetch(host, PAGE), System::nanoTime);
   private volatile FullestDisk fullest;
   private volatile Map<String, Long> preview = Map.of();
+  private long peersDueNanos = System.nanoTime();
 
   /**
    * Adds the guard's reports.
@@ -66,7 +66,7 @@ public final class SpaceGuard {
    */
   public SpaceGuard(AgentContext context, Runnable onInstall) {
     this.context = context;
-    this.fullest = measure(false);
+    this.fullest = measure(Fullness.NORMAL);
     gate.runWhenInstalled(onInstall);
     Reports reports = context.reports();
     reports.addPage(PAGE, () -> fullest.fullness + "\n");
@@ -75,11 +75,11 @@ public final class SpaceGuard {
   }
 
   /** A directory that cannot be measured has a total of 0, and so counts as having room. */
-  private FullestDisk measure(boolean wasFull) {
+  private FullestDisk measure(Fullness previous) {
     List<FullestDisk> disks = new ArrayList<>();
     for (Path directory : context.node().logDirectories()) {
       DiskSpace space = DiskSpace.of(directory);
-      disks.add(new FullestDisk(directory, space, Fullness.of(space, wasFull)));
+      disks.add(new FullestDisk(directory, space, Fullness.of(space, previous)));
     }
     return disks.stream()
         .reduce((one, other) -> other.isFullerThan(one) ? other : one)
@@ -88,8 +88,8 @@ public final class SpaceGuard {
 
   /** Measures the own disks, sets the gate, and returns the milliseconds until the next run. */
   public long decide() {
-    fullest = measure(fullest.fullness.isFull());
-    boolean stopsWrites = Fullness.stopsWrites(readings());
+    fullest = measure(fullest.fullness);
+    boolean stopsWrites = new WriteRule(readings(), context.view()).stopsWrites();
     if (stopsWrites != gate.isClosed()) {
       gate.setClosed(stopsWrites);
       String state = stopsWrites
@@ -101,21 +101,22 @@ public final class SpaceGuard {
     return PAUSE_MILLIS;
   }
 
-  private List<Fullness> readings() {
-    List<Fullness> readings = new ArrayList<>(peers.current());
-    readings.add(fullest.fullness);
+  private Map<Integer, Fullness> readings() {
+    Map<Integer, Fullness> readings = new HashMap<>(peers.current());
+    readings.put(context.node().nodeId(), fullest.fullness);
     return readings;
   }
 
   /** Queries the other brokers' agents, and returns the milliseconds until the next run. */
   public long readPeers() {
-    peers.update(context.brokers().values().stream()
-        .map(HostAndPort::host)
-        .filter(host -> !host.equals(context.node().host()))
-        .collect(Collectors.toList()));
-    return readings().stream().allMatch(Fullness.NORMAL::equals)
-        ? RELAXED_PAUSE_MILLIS
-        : PAUSE_MILLIS;
+    boolean isRelaxed = readings().values().stream().allMatch(Fullness.NORMAL::equals);
+    if (!isRelaxed || System.nanoTime() - peersDueNanos >= 0) {
+      Map<Integer, String> others = new HashMap<>(context.brokers());
+      others.remove(context.node().nodeId());
+      peers.update(others);
+      peersDueNanos = System.nanoTime() + RELAXED_PAUSE_NANOS;
+    }
+    return PAUSE_MILLIS;
   }
 
   /** Lets the rejected producers write again, and returns the milliseconds until the next run. */
@@ -145,8 +146,7 @@ public final class SpaceGuard {
     values.put("space.rejecting", gate.isClosed() ? 1L : 0L);
     values.put("space.free", space.free());
     if (disk.fullness.isFull()) {
-      values.put("space.neededBytes", Fullness.resumeLimit(space) - space.free());
-      values.put("space.advisedBytes", space.writeLimit() + space.margin() - space.free());
+      values.put("space.neededBytes", space.resumeLimit() - space.free());
     }
     values.putAll(preview);
   }

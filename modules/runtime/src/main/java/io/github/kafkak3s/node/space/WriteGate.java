@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -58,7 +58,7 @@ public final class WriteGate {
    * Checks a request after its authorization.
    *
    * @param results the decision for each action. A client without access gets that error instead
-   * @throws KafkaStorageException if the request must be rejected. Clients retry this error
+   * @throws NotEnoughReplicasException if the request must be rejected. Clients retry this error
    */
   public void check(
       AuthorizableRequestContext request, List<Action> actions, List<AuthorizationResult> results) {
@@ -68,7 +68,7 @@ public final class WriteGate {
     String connection = ((RequestContext) request).connectionId;
     if ((isClosed || rejected.containsKey(connection)) && writesRecords(actions, results)) {
       rejected.put(connection, System.nanoTime());
-      throw new KafkaStorageException("Writes are rejected, because disks are almost full");
+      throw new NotEnoughReplicasException("Writes are rejected, because disks are almost full");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.program.placement;
 
+import io.github.kafkak3s.program.DiskSpace;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,11 +78,9 @@ public final class DiskUsage {
     return Math.min(freeBytes / 2, bytesAboveReserve(freeBytes, totalBytes));
   }
 
-  /**
-   * Returns the free bytes beyond 10% of the disk, below which the kubelet starts to evict pods.
-   */
+  /** Returns the {@linkplain DiskSpace#spareBytes spare bytes} of a disk, or 0 if it has none. */
   public static long bytesAboveReserve(long freeBytes, long totalBytes) {
-    return Math.max(0, freeBytes - totalBytes / 10);
+    return Math.max(0, new DiskSpace(totalBytes, freeBytes).spareBytes());
   }
 
   public long usableBytes(int broker) {

@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PeerDisksTest {
-  private static final List<String> HOSTS = List.of("kafka-1", "kafka-2");
+  private static final Map<Integer, String> HOSTS = Map.of(1, "kafka-1:9091", 2, "kafka-2:9091");
 
   private final Map<String, Optional<String>> pages = new HashMap<>();
   private long nanos;
@@ -31,10 +30,10 @@ class PeerDisksTest {
 
     nanos += PeerDisks.EXPIRY_NANOS - 1;
     peers.update(HOSTS);
-    assertEquals(List.of(Fullness.FULL), peers.current());
+    assertEquals(Map.of(1, Fullness.FULL), peers.current());
 
     nanos++;
-    assertEquals(List.of(), peers.current());
+    assertEquals(Map.of(), peers.current());
   }
 
   @Test
@@ -45,7 +44,7 @@ class PeerDisksTest {
     nanos += PeerDisks.EXPIRY_NANOS / 2;
     peers.update(HOSTS);
 
-    assertEquals(List.of(Fullness.NEARLY_FULL), peers.current());
+    assertEquals(Map.of(2, Fullness.NEARLY_FULL), peers.current());
   }
 
   @Test
@@ -55,6 +54,6 @@ class PeerDisksTest {
 
     peers.update(HOSTS);
 
-    assertEquals(List.of(), peers.current());
+    assertEquals(Map.of(), peers.current());
   }
 }

@@ -136,9 +136,10 @@ class PlannerTest {
   }
 
   @Test
-  void usesAtMostHalfOfFreeSpaceAndKeepsTenPercentFree() {
+  void usesAtMostHalfOfFreeSpaceAndStaysAboveWriteLimit() {
     assertEquals(400, DiskUsage.usableBytes(800, 1000));
-    assertEquals(50, DiskUsage.usableBytes(150, 1000));
+    assertEquals(25, DiskUsage.usableBytes(150, 1000));
+    assertEquals(5L << 30, DiskUsage.usableBytes(15L << 30, 100L << 30));
     assertEquals(0, DiskUsage.usableBytes(90, 1000));
   }
 
