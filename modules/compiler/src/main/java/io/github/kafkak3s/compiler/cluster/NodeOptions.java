@@ -29,6 +29,7 @@ record NodeOptions(
     Optional<String> zone,
     Storage storage,
     Map<String, String> retention,
+    Map<String, String> compaction,
     Map<String, String> flush,
     Map<String, String> clientLimits,
     Map<String, String> config,
@@ -105,6 +106,7 @@ record NodeOptions(
     options.putAll(replication.options());
     options.putAll(clientLimits);
     options.putAll(retention);
+    options.putAll(compaction);
     options.putAll(flush);
     options.putAll(config);
     if (security.isPresent()) {

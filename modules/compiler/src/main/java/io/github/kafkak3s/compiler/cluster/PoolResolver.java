@@ -17,6 +17,7 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
+import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import io.github.kafkak3s.manifests.objects.StorageClass;
@@ -211,6 +212,7 @@ record PoolResolver(
         pool.optionalValue(PoolSpec.ZONE),
         storage,
         retention,
+        compactionLimits(numbered, storage),
         flushDefaults(numbered, config),
         clientLimits(numbered, resources, config),
         config,
@@ -248,6 +250,12 @@ record PoolResolver(
     return versions.has(Feature.SMALL_SEGMENTS)
         ? DefaultSegmentSize.addTo(retention, config, storage)
         : retention;
+  }
+
+  private Map<String, String> compactionLimits(PoolWithNodeIds pool, Storage storage) {
+    return pool.roles().contains(Role.BROKER) && versions.has(Feature.BOUNDED_COMPACTION)
+        ? CompactionLimits.properties(Quantity.of(storage.size()))
+        : Map.of();
   }
 
   private static Storage resolveStorage(StorageSpec spec) {

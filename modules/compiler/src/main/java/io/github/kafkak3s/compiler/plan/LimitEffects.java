@@ -27,6 +27,9 @@ final class LimitEffects {
       new Effect(Long.MAX_VALUE, "after which a client must re-authenticate or reconnect"),
       "log.cleaner.dedupe.buffer.size",
       new Effect(128 << 20, "so compaction of millions of keys takes several passes"),
+      "log.cleaner.io.max.bytes.per.second",
+      new Effect(
+          Long.MAX_VALUE, "so compaction falls behind if updates exceed a quarter of this rate"),
       "producer.id.expiration.ms",
       new Effect(
           86_400_000, "so a retry of an idle or lagging producer can duplicate or lose a record"));

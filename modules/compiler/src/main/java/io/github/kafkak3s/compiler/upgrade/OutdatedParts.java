@@ -109,6 +109,9 @@ public record OutdatedParts(Cluster cluster) {
         cluster.brokers().size() > 1
             && cluster.release().isAtLeast(KafkaReleases.Threshold.SKIPS_OFFLINE_MARKERS);
       case SPACE_GUARD -> cluster.spec().value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
+      case SPACE_GUARD_COUNTS_REPLICAS ->
+        cluster.hasSpaceGuard() && cluster.brokers().size() > 1;
+      case BACKUP_YIELDS_TO_WRITES -> cluster.hasSpaceGuard();
       case BOUNDED_EARLY_SEGMENTS -> cluster.has(Feature.PRODUCER_ID_LIMIT);
       case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
       case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
@@ -150,6 +153,7 @@ public record OutdatedParts(Cluster cluster) {
           START_PROGRESS,
           TRAFFIC_METRICS,
           SMALL_SEGMENTS,
+          BOUNDED_COMPACTION,
           EXIT_ON_OUT_OF_MEMORY,
           ALERT_LABELS,
           DEAD_THREAD_ALERT,

@@ -243,6 +243,18 @@ public enum Feature {
   TRAFFIC_METRICS(agent(Level.AGENT_HEALTH)
       .effect("Brokers report their throughput and latency to the status goal and to Prometheus.")),
   SMALL_SEGMENTS(newClusters(Level.AGENT_HEALTH)),
+  BOUNDED_COMPACTION(
+      pods(Level.OPTIONAL_AGENT)
+          .protects(Concern.AVAILABILITY)
+          .effect(
+              "Compaction needs little free space, because its rate is limited and replaced segments are deleted sooner.")
+          .fixes(
+              "Compaction can need as much free space as the compacted topics, and fill all disks at once.")),
+  SPACE_GUARD_COUNTS_REPLICAS(agent(Level.OPTIONAL_AGENT)
+      .protects(Concern.AVAILABILITY)
+      .effect(
+          "Brokers also reject writes if one disk is full, and the cluster cannot spare its broker. The error is NOT_ENOUGH_REPLICAS.")
+      .fixes("While one broker is down, a producer can fill the disk of a second broker.")),
   OPTIONAL_AGENT(pods(Level.OPTIONAL_AGENT)),
   ALERT_LABELS(
       pods(Level.OPTIONAL_AGENT).effect("Every alert has the labels kafka_cluster and namespace.")),
@@ -317,6 +329,9 @@ public enum Feature {
       .fixes("One backup that is dated in the future can expire its broker's other backups.")),
   MAINTENANCE_BEFORE_FIRST_BACKUP(
       backup(ProgramVersion.AGENT_HEALTH).effect("allows pruning before the first backup")),
+  BACKUP_YIELDS_TO_WRITES(backup(ProgramVersion.BATCHED_CHANGES)
+      .effect("stops before its hard links cause rejected writes")
+      .fixes("A slow backup can make the brokers reject writes until it ends.")),
 
   SPLIT_BACKUP_SETTINGS(backup(ProgramVersion.BATCHED_CHANGES)),
 

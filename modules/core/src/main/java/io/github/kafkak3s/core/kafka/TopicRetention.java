@@ -142,6 +142,11 @@ public record TopicRetention(Map<String, String> values) {
     return hasPolicy("compact");
   }
 
+  /** Returns whether the cleanup policy enforces the limits of time and size. */
+  public boolean enforcesRetention() {
+    return hasPolicy("delete");
+  }
+
   public boolean isOnlyCompacted() {
     return isCompacted() && !hasPolicy("delete");
   }
