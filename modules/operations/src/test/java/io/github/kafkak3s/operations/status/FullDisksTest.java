@@ -3,6 +3,7 @@ package io.github.kafkak3s.operations.status;
 import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.status.problem.Problem;
 import java.util.List;
@@ -17,47 +18,173 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FullDisksTest {
   private static final String DECLARED = "orders.placed";
   private static final String FULL =
-      "space.rejecting=1 space.free=1000M space.neededBytes=150M space.advisedBytes=550M"
-          + " space.deletingBytes=0 ";
+      "space.rejecting=1 space.free=1000M space.neededBytes=150M space.deletingBytes=0 ";
 
+  private static final String DEBUG =
+      "space.topicBytes.debug=500M space.frees.debug.96M=384M space.frees.debug.192M=256M ";
   private static final String TOPIC =
       "Topic: %1$s\\tTopicId: x\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: %2$s\\n"
           + "\\tTopic: %1$s\\tPartition: 0\\tLeader: 0\\tReplicas: 0,1,2\\tIsr: 0,1,2\\n";
 
   private static String segments(String topic) {
-    return ("space.topicBytes.%1$s=2000M space.frees.%1$s.512M=1408M space.frees.%1$s.1024M=896M"
-            + " space.frees.%1$s.1536M=384M ")
+    return ("space.topicBytes.%1$s=1500M space.frees.%1$s.512M=896M space.frees.%1$s.768M=640M"
+            + " space.frees.%1$s.1024M=384M ")
         .formatted(topic);
   }
 
   @Test
-  void advisesLargestLimitThatLeavesHeadroom() throws Exception {
+  void advisesLargestLimitThatFreesEnough() throws Exception {
     assertContainsAll(
         help(FULL + segments(DECLARED), Map.of(DECLARED, "")),
         "the oldest records of orders.placed, beyond 1 GiB in each partition",
-        "frees up to 896.0 MiB",
-        "topics.orders.placed.config.\"retention.bytes\" to 1024Mi",
-        "-Dkafka-k3s.accept=KK9517");
+        "frees up to 384.0 MiB",
+        "topics.orders.placed.config.\"retention.bytes\" to 1073741825",
+        "-Dkafka-k3s.accept=KK9517",
+        "spec.rejectWritesOnFullDisks");
   }
 
   @Test
   void limitMustFreeEnoughOnEveryBroker() throws Exception {
-    String other = FULL + segments(DECLARED).replace("=896M", "=128M");
+    String other = FULL + segments(DECLARED).replace("=384M", "=128M");
     assertContainsAll(
-        firstProblem(FULL + segments(DECLARED), other, Map.of(DECLARED, "")).help(), "to 512Mi");
+        firstProblem(FULL + segments(DECLARED), other, Map.of(DECLARED, "")).help(),
+        "to 805306369");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      has no old segments | ''                                 | space.topicBytes.big=600M
+      is compacted        | cleanup.policy=compact             | space.topicBytes.big=700M space.frees.big.64M=636M
+      also has keys       | cleanup.policy=compact,delete      | space.topicBytes.big=700M space.frees.big.64M=636M
+      is kept forever     | retention.ms=-1,retention.bytes=-1 | space.topicBytes.big=700M space.frees.big.64M=636M
+      is kept for longer  | retention.ms=2592000000            | space.topicBytes.big=700M space.frees.big.64M=636M
+      """)
+  void trimsDebugTopicAndSparesLargerTopic(String name, String config, String big)
+      throws Exception {
+    String help = help(FULL + DEBUG + big, Map.of("debug", "", "big", config));
+
+    assertEquals(List.of("the oldest records of debug"), deletions(help), name);
+    assertContainsAll(help, "- big has", "- debug has 500.0 MiB", "frees up to 256.0 MiB");
+    assertFalse(help.contains("last resort"), help);
   }
 
   @Test
-  void settlesForLessHeadroomBeforeItEmptiesTopic() throws Exception {
-    String report = FULL + "space.topicBytes.a=400M space.frees.a.128M=256M";
-    assertContainsAll(help(report, Map.of("a", "")), "retention.bytes=134217728");
+  void sparesLargestTopicIfItCannotHelpEveryDisk() throws Exception {
+    String help = firstProblem(
+            FULL + DEBUG, FULL + DEBUG + segments("big"), Map.of("debug", "", "big", ""))
+        .help();
+
+    assertEquals(List.of("the oldest records of debug"), deletions(help));
+  }
+
+  @Test
+  void trimsSeveralTopicsBeforeItEmptiesAny() throws Exception {
+    String report = FULL
+        + "space.topicBytes.a=300M space.frees.a.128M=128M space.topicBytes.b=200M space.frees.b.64M=128M";
+
+    assertEquals(
+        List.of("the oldest records of a", "the oldest records of b"),
+        deletions(help(report, Map.of("a", "", "b", ""))));
+  }
+
+  @Test
+  void emptiesSmallestTopicThatIsEnough() throws Exception {
+    String report = FULL + "space.topicBytes.a=900M space.topicBytes.b=200M space.topicBytes.c=1M";
+
+    assertEquals(
+        List.of("all records of b"), deletions(help(report, Map.of("a", "", "b", "", "c", ""))));
+  }
+
+  @Test
+  void waitsAfterOwnerHasChosenListedAlternative() throws Exception {
+    String report = FULL + DEBUG + segments("big");
+
+    assertContainsAll(
+        help(report, Map.of("debug", "", "big", "")),
+        "A retention.bytes of 201326593 would free enough");
+    assertEquals(
+        List.of(),
+        deletions(help(report, Map.of("debug", "retention.bytes=201326593", "big", ""))));
+  }
+
+  @Test
+  void doesNotCompactTopicWithEmptyPolicy() throws Exception {
+    String help = help(FULL + segments("audit"), Map.of("audit", "cleanup.policy="));
+
+    assertContainsAll(
+        help, "last resort", "cleanup.policy=delete,retention.ms=-1,", "'cleanup.policy=[],");
+    assertFalse(help.contains("compact"), help);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, first look for btrfs or ZFS snapshots", "0, to keep all records"})
+  void startsWithAdviceThatDeletesNoRecords(int snapshots, String start) throws Exception {
+    String help = help(FULL + DEBUG + "space.snapshots=" + snapshots, Map.of("debug", ""));
+
+    assertTrue(help.startsWith(start), help);
+  }
+
+  @Test
+  void namesNearlyFullDiskBesideFullDisk() throws Exception {
+    String messages = statusMessages(toBytes("{state: full, usage: {kafka-0: '%s', kafka-1: '%s'}}"
+        .formatted(FULL, "space.rejecting=1 space.free=5000M " + DEBUG)));
+
+    assertContainsAll(
+        messages,
+        "the disk of kafka-0",
+        "the disk of kafka-1",
+        "is nearly full too",
+        "without kafka-0");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      retention.ms=60001                                     | 0 | true
+      retention.bytes=0                                      | 0 | true
+      retention.bytes=201326593                              | 0 | true
+      cleanup.policy=compact,delete,retention.bytes=67108865 | 0 | true
+      retention.bytes=201326593                              | 1 | false
+      retention.bytes=201326594                              | 0 | false
+      cleanup.policy=compact,retention.bytes=67108865        | 0 | false
+      retention.ms=60000,retention.bytes=2147483647          | 0 | false
+      retention.ms=-1,retention.bytes=1                      | 0 | false
+      """)
+  void reportsAdvisedLimitOnceWritesHaveResumed(String config, int rejecting, boolean isReported)
+      throws Exception {
+    String messages =
+        statusMessages("{state: left, usage: {kafka-0: space.rejecting=%s}, partitions: \"%s\"}"
+            .formatted(rejecting, TOPIC.formatted("debug", config)));
+
+    assertEquals(isReported, messages.contains("debug still has the retention"), messages);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "20, \"retention.ms\" to 1min",
-    "7300, \"retention.ms\" to 121min",
-    "-86400, \"retention.bytes\" to 0Mi"
+    "compact, 1024M, 3000M, 1200M, true",
+    "compact, 128M, 3000M, 1200M, false",
+    "compact, 1024M, 100M, 1200M, false",
+    "compact, 1024M, 3000M, 5000M, false",
+    "delete, 1024M, 3000M, 1200M, false"
+  })
+  void reportsSegmentsThatCompactionCannotCopyWithinReserve(
+      String policy, String segment, String size, String free, boolean isReported)
+      throws Exception {
+    String messages = statusMessages(toBytes("""
+        state: large-segments
+        inspect:
+          quorum: {leader: 0, voters: [0, 1, 2]}
+          topics: [{name: prices, partitions: [], config: {cleanup.policy: %s, segment.bytes: '%s'}}]
+          logDirs: [{broker: 1, disks: [{replicas: {prices-0: %s}, usableBytes: %s, totalBytes: 10240M}]}]
+        """.formatted(policy, segment, size, free)));
+
+    assertEquals(isReported, messages.contains("Compacting topic prices"), messages);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "20, \"retention.ms\" to 60001",
+    "7300, \"retention.ms\" to 7260001",
+    "-86400, \"retention.bytes\" to 0 "
   })
   void emptiesPartitionWithOneSegment(long idleSeconds, String edit) throws Exception {
     String report =
@@ -66,13 +193,14 @@ class FullDisksTest {
         help(report, Map.of(DECLARED, "")),
         "all records of orders.placed",
         edit,
-        "Raise the limit again");
+        "last resort",
+        "Undo the edit");
   }
 
   @Test
   void printsCommandForUndeclaredTopic() throws Exception {
     String help = help(FULL + segments("clicks"), Map.of("clicks", ""));
-    assertContainsAll(help, "--entity-name clicks --add-config retention.bytes=1073741824");
+    assertContainsAll(help, "--entity-name clicks --add-config retention.bytes=1073741825");
     assertFalse(help.contains("generate"), help);
   }
 
@@ -82,7 +210,9 @@ class FullDisksTest {
         help(FULL + segments("prices"), Map.of("prices", "cleanup.policy=compact")),
         "retention does not apply to topic prices",
         "the latest value of each key",
-        "'cleanup.policy=[compact,delete],retention.ms=-1,retention.bytes=1073741824'");
+        "'cleanup.policy=[compact,delete],retention.ms=-1,retention.bytes=1073741825'",
+        "last resort",
+        "--add-config cleanup.policy=compact,retention.ms=604800000,");
   }
 
   @ParameterizedTest
@@ -103,12 +233,17 @@ class FullDisksTest {
         FULL + "space.topicBytes.a=100M space.topicBytes.a.b=90M space.frees.a.b.16M=64M";
     assertContainsAll(
         help(report, Map.of("a", "", "a.b", "")),
-        "--entity-name a --add-config retention.ms=60000",
-        "--entity-name a.b --add-config retention.bytes=16777216");
+        "--entity-name a --add-config retention.ms=60001",
+        "--entity-name a.b --add-config retention.bytes=16777217");
   }
 
   @ParameterizedTest
-  @CsvSource({"retention.bytes=1073741824, ''", "'', space.deletingBytes=150M"})
+  @CsvSource({
+    "retention.bytes=1073741824, ''",
+    "retention.bytes=1073741825, ''",
+    "retention.ms=60001, ''",
+    "'', space.deletingBytes=150M"
+  })
   void deletesNothingMoreWhileKafkaIsAboutToFreeEnough(String config, String entry)
       throws Exception {
     String help = help(FULL + segments("clicks") + entry, Map.of("clicks", config));
@@ -187,6 +322,14 @@ class FullDisksTest {
         """.formatted(FULL + segments(DECLARED), FULL.replace("space.deletingBytes=0 ", ""))));
     assertContainsAll(messages, "once Kafka has started in kafka-2");
     assertFalse(messages.contains("permanently delete"), messages);
+  }
+
+  private static List<String> deletions(String help) {
+    return Pattern.compile("permanently delete ([a-z ]+)")
+        .matcher(help)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
   }
 
   private static String statusMessages(String state) throws Exception {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.faults.workload;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,7 +15,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Writes incompressible records with acks=all, and reports its rate. It never gives up a record.
+ * Writes incompressible records with distinct keys and acks=all, and reports its rate. It never
+ * gives up a record.
  */
 public final class LoadProducer {
   /** A file in the run's directory, which gets a line with the rate every ten seconds. */
@@ -68,8 +70,9 @@ public final class LoadProducer {
         }
         byte[] value = new byte[recordBytes];
         random.nextBytes(value);
+        byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(sent).array();
         producer.send(
-            new ProducerRecord<>(topic, (int) (sent % partitions), null, value),
+            new ProducerRecord<>(topic, (int) (sent % partitions), key, value),
             (metadata, error) -> count(sentAt, error));
         sent++;
       }

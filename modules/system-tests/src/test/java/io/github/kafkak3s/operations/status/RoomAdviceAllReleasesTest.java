@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +50,16 @@ class RoomAdviceAllReleasesTest {
         "the latest value of each key");
   }
 
+  @Reproduces(
+      value = {},
+      from = "4.2")
+  void freesTopicWithEmptyPolicy(String release) throws Exception {
+    fillAndFollowAdvice(
+        release,
+        Map.of("segment.bytes", SMALL_SEGMENTS, "cleanup.policy", ""),
+        "cleanup.policy=delete,");
+  }
+
   private void fillAndFollowAdvice(String release, Map<String, String> config, String cost)
       throws Exception {
     LoopbackKubectl.assumeToolsAvailable(release);
@@ -73,10 +83,23 @@ class RoomAdviceAllReleasesTest {
       broker.cluster().kubectl().run(command.group());
 
       broker.awaitRejecting(false);
+      awaitLeftoverWarning(status, broker, true);
+      assertTrue(command.find(), text);
+      broker.cluster().kubectl().run(command.group());
+      awaitLeftoverWarning(status, broker, false);
       try (KafkaProducer<String, String> next = broker.producer(Map.of())) {
         assertTrue(next.send(new ProducerRecord<>("big", "key", "value")).get().hasOffset());
       }
     }
+  }
+
+  private static void awaitLeftoverWarning(
+      StatusFixture status, GuardedBroker broker, boolean isExpected) {
+    Polling.await("the warning about the limit")
+        .pollInterval(Duration.ofSeconds(5))
+        .until(
+            () -> status.printStatus(broker.cluster()),
+            text -> text.contains("big still has the retention") == isExpected);
   }
 
   private static void writeUntilRejected(KafkaProducer<String, String> producer)
@@ -89,7 +112,7 @@ class RoomAdviceAllReleasesTest {
         Thread.sleep(5);
       }
     } catch (ExecutionException e) {
-      assertEquals(KafkaStorageException.class, e.getCause().getClass());
+      assertEquals(NotEnoughReplicasException.class, e.getCause().getClass());
     }
   }
 }

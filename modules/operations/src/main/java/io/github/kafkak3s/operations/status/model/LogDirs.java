@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.model;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.kafka.DiskReserve;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,10 +29,12 @@ public record LogDirs(Map<Integer, List<Disk>> disks) {
 
     /**
      * Returns how many bytes may be moved to this disk. Like the provisioner, this method allows at
-     * most half of the free space to be used, and keeps 10% of the disk free.
+     * most half of the free space to be used, and keeps a reserve free.
      */
     public long usableBytes() {
-      return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
+      return total == 0
+          ? Long.MAX_VALUE
+          : Math.max(0, Math.min(free / 2, free - new DiskReserve(total).keptByMoves()));
     }
   }
 

@@ -2,8 +2,7 @@ package io.github.kafkak3s.operations.status.model;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The report of a broker's space guard, which is about its fullest disk. All amounts are in bytes.
@@ -38,9 +37,14 @@ public record SpaceReport(Map<String, Long> values) {
     return get("neededBytes");
   }
 
-  /** Returns the amount to free so that the disk is not full again at once. */
-  public long advisedBytes() {
-    return get("advisedBytes");
+  /** Returns whether the disk is almost at its limit. The agent lists topics only from then on. */
+  public boolean isNearlyFull() {
+    return !isFull() && !bytesByTopic().isEmpty();
+  }
+
+  /** Returns whether the file system supports snapshots, which keep the space of deleted files. */
+  public boolean mayHaveSnapshots() {
+    return get("snapshots") != 0;
   }
 
   /** Returns whether the agent has measured the segments since the disk became full. */
@@ -63,19 +67,21 @@ public record SpaceReport(Map<String, Long> values) {
     return Duration.ofSeconds(get("idleSeconds." + topic));
   }
 
-  /**
-   * Returns the bytes that Kafka would delete, for those values of a topic's retention.bytes that
-   * delete any.
-   */
-  public NavigableMap<Long, Long> freedByLimit(String topic) {
-    NavigableMap<Long, Long> freed = new TreeMap<>();
-    NodeUsage.withPrefix(values, "frees." + topic + ".").forEach((limit, bytes) -> {
-      // The prefix also matches the topics whose names continue with a dot.
-      if (limit.matches("[0-9]{1,18}")) {
-        freed.put(Long.valueOf(limit), bytes);
-      }
-    });
-    return freed;
+  public long bytesOf(String topic) {
+    return get("topicBytes." + topic);
+  }
+
+  /** Returns the measured values of a topic's retention.bytes that would delete any segment. */
+  public Stream<Long> sizeLimits(String topic) {
+    // The prefix also matches the topics whose names continue with a dot.
+    return NodeUsage.withPrefix(values, "frees." + topic + ".").keySet().stream()
+        .filter(limit -> limit.matches("[0-9]{1,18}"))
+        .map(Long::valueOf);
+  }
+
+  /** Returns the bytes that Kafka would delete for one of the {@link #sizeLimits}. */
+  public long freedBy(String topic, long limit) {
+    return get("frees." + topic + "." + limit);
   }
 
   private long get(String key) {

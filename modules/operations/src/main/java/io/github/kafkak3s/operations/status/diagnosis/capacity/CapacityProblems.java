@@ -62,6 +62,10 @@ public final class CapacityProblems {
       usage.heap().ifPresent(heap -> checkHeap(pod, usage, heap));
       usage.disk().ifPresent(disk -> checkDisk(pod, disk));
     }
+    if (new FullDisks(context).podsThatRejectWrites().isEmpty()) {
+      problems.addAll(new EmergencyRetention(context).findProblems());
+    }
+    problems.addAll(new CompactionRoom(context).findProblems());
     return problems;
   }
 
@@ -163,7 +167,7 @@ public final class CapacityProblems {
       Problem problem = describeAlmostFullDisk(disk, topics);
       if (guard.isGuarded()) {
         problem = problem.withEffect(
-            "will reject writes if the replicas keep growing, or stop if only this disk fills");
+            "will reject writes if the replicas keep growing, or stop if the cluster can spare the broker");
       }
       add(
           pod,

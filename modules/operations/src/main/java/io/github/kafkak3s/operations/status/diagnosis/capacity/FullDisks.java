@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
 import io.github.kafkak3s.manifests.nodes.AgentPart;
-import io.github.kafkak3s.operations.status.diagnosis.capacity.LiveRetention.Kind;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.SpaceReport;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -11,10 +10,15 @@ import io.github.kafkak3s.operations.status.text.NameLists;
 import io.github.kafkak3s.operations.status.text.Sizes;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports that the brokers reject writes for lack of space, and how to make room. */
 public record FullDisks(StatusContext context) {
-  private static final String DETAILS = "for details, see docs/full-disks.md";
+  private static final String SWITCH =
+      "to accept writes instead, set spec.rejectWritesOnFullDisks to false."
+          + " That restarts the brokers, which then stop when a disk fills or the kubelet evicts them";
+  private static final String DETAILS =
+      "applications that do not await their sends can lose records meanwhile (docs/full-disks.md)";
 
   public List<PodState> podsThatRejectWrites() {
     return context.kafkaPods(pod -> pod.isServing() && spaceOf(pod).rejectsWrites());
@@ -39,7 +43,10 @@ public record FullDisks(StatusContext context) {
     return Optional.of(Problem.error("Kafka rejects writes, because its disks are almost full")
         .withPods(PodState.names(rejecting), "will serve only consumers until there is room")
         .withEvidence(full.stream().map(this::describeDisk))
-        .withHelp(adviseRoom(full), DETAILS)
+        .withEvidence(context.kafkaPods(pod -> spaceOf(pod).isNearlyFull()).stream()
+            .map(this::describeNearlyFullDisk))
+        .withEvidence(explainSingleDisk(full))
+        .withHelp(adviseOnSnapshots(full), adviseRoom(full), SWITCH, DETAILS)
         .withRule("KK6002"));
   }
 
@@ -53,17 +60,44 @@ public record FullDisks(StatusContext context) {
             Sizes.format(disk.neededBytes()));
   }
 
+  private String describeNearlyFullDisk(PodState pod) {
+    return "the disk of %s on %s is nearly full too, with %s free"
+        .formatted(pod.name(), pod.nodeName(), Sizes.format(spaceOf(pod).freeBytes()));
+  }
+
+  private Stream<String> explainSingleDisk(List<PodState> full) {
+    if (full.size() != 1 || context.committed().brokers().size() == 1) {
+      return Stream.empty();
+    }
+    return Stream.of("without " + full.get(0).name()
+        + ", a partition or the quorum would have too few replicas that are in sync and have room");
+  }
+
+  private String adviseOnSnapshots(List<PodState> full) {
+    List<PodState> pods =
+        full.stream().filter(pod -> spaceOf(pod).mayHaveSnapshots()).toList();
+    if (pods.isEmpty()) {
+      return "";
+    }
+    return "first look for btrfs or ZFS snapshots on " + nodesOf(pods)
+        + ". Deleting records frees no space while a snapshot contains them";
+  }
+
+  private static String nodesOf(List<PodState> pods) {
+    return NameLists.joinNames(pods.stream().map(PodState::nodeName).distinct().toList());
+  }
+
   private String adviseRoom(List<PodState> full) {
     List<SpaceReport> disks = full.stream().map(this::spaceOf).toList();
     if (disks.isEmpty()) {
       return "run the status goal again in a minute, because the broker with the full disk has not reported";
     }
     if (disks.stream().allMatch(disk -> disk.deletingBytes() >= disk.neededBytes())) {
-      return "wait, because Kafka has deleted enough records. Their files disappear after a minute,"
+      return "wait, because Kafka has deleted enough records. Their files disappear within a minute,"
           + " or when a running backup ends";
     }
     String otherRoom = "to keep all records, free that space in another way on "
-        + NameLists.joinNames(full.stream().map(PodState::nodeName).distinct().toList())
+        + nodesOf(full)
         + ", or enlarge the disks";
     List<PodState> starting = full.stream()
         .filter(pod -> !pod.isServing() && !spaceOf(pod).hasMeasuredSegments())
@@ -74,24 +108,14 @@ public record FullDisks(StatusContext context) {
           "retention frees space only on running brokers. For a retention that frees enough, run the status goal again once Kafka has started in "
               + NameLists.joinNames(PodState.names(starting)));
     }
-    List<String> topics = RoomPlan.largestTopicsFirst(disks);
+    List<SpaceReport> withTopics =
+        disks.stream().filter(disk -> !disk.bytesByTopic().isEmpty()).toList();
     boolean isMeasured = disks.stream().allMatch(SpaceReport::hasMeasuredSegments);
-    if (!isMeasured || !context.kafka().topics().isComplete() || topics.isEmpty()) {
+    if (!isMeasured || !context.kafka().topics().isComplete() || withTopics.isEmpty()) {
       return Help.lines(
           otherRoom, "for a retention that frees enough, run the status goal again in a minute");
     }
-    List<RoomPlan.Reduction> reductions = RoomPlan.find(disks, this::mayReduce);
-    return Help.lines(
-        RetentionAdvice.describeObstacle(LiveRetention.of(context, topics.get(0))),
-        otherRoom,
-        reductions.isEmpty()
-            ? "a lower retention for the largest topics would not free enough"
-            : new RetentionAdvice(context).describe(reductions));
-  }
-
-  private boolean mayReduce(String topic) {
-    Kind kind = LiveRetention.of(context, topic).kind();
-    return kind == Kind.EXPIRING || kind == Kind.COMPACTED;
+    return new RetentionAdvice(context, withTopics).describe(otherRoom);
   }
 
   private SpaceReport spaceOf(PodState pod) {

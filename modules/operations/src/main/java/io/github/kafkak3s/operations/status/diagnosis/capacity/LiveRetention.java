@@ -14,7 +14,9 @@ record LiveRetention(String topic, TopicRetention settings) {
   enum Kind {
     /** The oldest records are deleted. */
     EXPIRING,
-    /** Retention has no effect. */
+    /** All records are meant to stay, because of unlimited retention or an empty policy. */
+    PERMANENT,
+    /** A lower retention deletes the latest values of keys. */
     COMPACTED,
     /**
      * The local files leave only after their upload, and retention deletes the uploaded records.
@@ -40,8 +42,11 @@ record LiveRetention(String topic, TopicRetention settings) {
     if (settings.amount(RetentionLimit.REMOTE) > 0) {
       return Kind.TIERED;
     }
-    return settings.values().get(TopicRetention.CLEANUP_POLICY).contains("delete")
-        ? Kind.EXPIRING
-        : Kind.COMPACTED;
+    if (settings.isCompacted()) {
+      return Kind.COMPACTED;
+    }
+    long limit =
+        Math.min(settings.amount(RetentionLimit.TIME), settings.amount(RetentionLimit.SIZE));
+    return limit == RetentionLimit.UNLIMITED ? Kind.PERMANENT : Kind.EXPIRING;
   }
 }

@@ -56,7 +56,7 @@ final class MoveMessages {
                 + " deletes the oldest records",
             "the smallest replica that has to move needs " + size
                 + ". A reassignment may use only half of a broker's free space, and must leave"
-                + " 10% of its disk free");
+                + " 10% of its disk free, or 12.5% of a small disk");
   }
 
   static Problem cannotDrain(String brokers, String partitions) {
