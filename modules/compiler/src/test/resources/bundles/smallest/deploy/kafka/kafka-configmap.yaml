@@ -35,6 +35,8 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=53477376
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   kafka-1.properties: |
@@ -62,6 +64,8 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=53477376
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   kafka-2.properties: |
@@ -89,6 +93,8 @@ data:
     log.cleaner.dedupe.buffer.size=33554432
     log.retention.bytes=1610612736
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=53477376
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithoutAcls
   log4j2.yaml: |

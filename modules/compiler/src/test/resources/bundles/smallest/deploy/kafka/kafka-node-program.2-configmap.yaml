@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: c423a12c74bd6e550423953064b920d507f2655bc953091a95a4f6d295316fae
+    kafka-k3s/jar-sha256: d3766383b4154863125b88f61d3de7932a0c4ecdf16cfa6dc01d8c4cd48db59f
 binaryData:
-  node-2-c423a12c74bd6e55.jar: BASE64
+  node-2-d3766383b4154863.jar: BASE64

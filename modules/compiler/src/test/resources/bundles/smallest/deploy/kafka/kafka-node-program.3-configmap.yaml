@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: cecffec092b6cf34e1768edaa4271134af2b031795cdd2777e8e08657bcd2f52
+    kafka-k3s/jar-sha256: 3e4f8279a294da81ee47f149366255bc47be9c7e1b7539517227dfeaef45531e
 binaryData:
-  node-3-cecffec092b6cf34.jar: BASE64
+  node-3-3e4f8279a294da81.jar: BASE64

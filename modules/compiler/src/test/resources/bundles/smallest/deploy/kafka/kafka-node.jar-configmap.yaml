@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: f08b104f277fa5cfc0cd3987c69cea2d29a9e228c1dd2ebb67071a02a4d67026
+    kafka-k3s/jar-sha256: 683243bfef5d8d11ac4834d832f70160f0a3bfb398254b3fd6a2c70d384973f2
     kafka-k3s/program-version: "12"
 binaryData:
   node.jar: BASE64

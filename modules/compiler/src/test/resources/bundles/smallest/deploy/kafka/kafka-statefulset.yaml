@@ -40,8 +40,8 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 1553355e48f3e86594baa94e9bf9de71981341340016368aea36e1b26bd215da
-        kafka-k3s/agent-jar: f08b104f277fa5cfc0cd3987c69cea2d29a9e228c1dd2ebb67071a02a4d67026
+        kafka-k3s/config-sha256: 816155b3c712519b67d6830b891e7bb7760d11e75d3f8ab4fd0ef1d903ec3219
+        kafka-k3s/agent-jar: 683243bfef5d8d11ac4834d832f70160f0a3bfb398254b3fd6a2c70d384973f2
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
