@@ -35,6 +35,9 @@ public final class Writes {
   /** The client hashes each password while the timeout of the request is already running. */
   private static final int PASSWORD_WEIGHT = Batch.MAX_WEIGHT / 100;
 
+  /** The controller scans all ACLs for each filter, and handles no heartbeat during a request. */
+  private static final int FILTER_WEIGHT = Batch.MAX_WEIGHT / 50;
+
   private Writes() {}
 
   /** If the brokers' default partition count makes a request too large, {@link Batch} splits it. */
@@ -73,7 +76,7 @@ public final class Writes {
   }
 
   public static Write<?> deleteAcl(Admin admin, AclBinding acl) {
-    return new Write<>(Api.DELETE_ACLS, acl, 1, acl.toFilter(), all -> {
+    return new Write<>(Api.DELETE_ACLS, acl, FILTER_WEIGHT, acl.toFilter(), all -> {
       Map<AclBindingFilter, KafkaFuture<FilterResults>> results =
           admin.deleteAcls(all).values();
       return each -> results.get(each).thenApply(Writes::requireDeleted);
