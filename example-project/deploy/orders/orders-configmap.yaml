@@ -55,6 +55,8 @@ data:
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=106954752
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
@@ -98,6 +100,8 @@ data:
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=106954752
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72
@@ -141,6 +145,8 @@ data:
     connections.max.reauth.ms=600000
     log.cleaner.dedupe.buffer.size=33554432
     log.segment.bytes=134217728
+    log.cleaner.io.max.bytes.per.second=106954752
+    log.segment.delete.delay.ms=10000
     log.flush.interval.messages=1
     log.retention.bytes=536870912
     log.retention.hours=72

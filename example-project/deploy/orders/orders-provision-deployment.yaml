@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          c7f4bc59f969fef5f52dafcd2b0dcaf18e9f368d2a8235d3d4cf4f25b9ca8d8c
+          2339d9b92baeb303c2da4d3c298943dcf59c585ac0a5a7923deae655385186f5
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=af9c345365
+            - orders=b26a02dbde
           resources:
             requests:
               cpu: 20m

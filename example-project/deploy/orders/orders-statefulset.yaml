@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: af9c345365
+    kafka-k3s/rollout: b26a02dbde
     kafka-k3s/defaults: "15"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -42,8 +42,8 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: e6fad759a6496e2b1bc2745f1bf6f463b0083cf3bfa12a10f71915fec2bf4c7a
-        kafka-k3s/agent-jar: a5cdaf8715bebc0e2314d6c06b6ade86570d800f6f1352cb6c4ffd353c1ca584
+        kafka-k3s/config-sha256: 2761b122f86ea638002de004f3bafded8e7aebbba4843bdb451fd011b6b343e1
+        kafka-k3s/agent-jar: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
