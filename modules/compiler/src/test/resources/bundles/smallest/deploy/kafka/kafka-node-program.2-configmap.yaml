@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: d3766383b4154863125b88f61d3de7932a0c4ecdf16cfa6dc01d8c4cd48db59f
+    kafka-k3s/jar-sha256: fd9a79479d8b0d323ca4cf3b3bd37b805b9cb573126ac7b8ee70a346f94d916e
 binaryData:
-  node-2-d3766383b4154863.jar: BASE64
+  node-2-fd9a79479d8b0d32.jar: BASE64

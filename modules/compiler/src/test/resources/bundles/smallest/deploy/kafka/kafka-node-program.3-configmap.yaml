@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 3e4f8279a294da81ee47f149366255bc47be9c7e1b7539517227dfeaef45531e
+    kafka-k3s/jar-sha256: 24ebf77723988bf3cdfb22af8b34e13a12716dc1657c8b77e381cde60aeb47d9
 binaryData:
-  node-3-3e4f8279a294da81.jar: BASE64
+  node-3-24ebf77723988bf3.jar: BASE64

@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 683243bfef5d8d11ac4834d832f70160f0a3bfb398254b3fd6a2c70d384973f2
+    kafka-k3s/jar-sha256: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
     kafka-k3s/program-version: "12"
 binaryData:
   node.jar: BASE64

@@ -40,8 +40,8 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 816155b3c712519b67d6830b891e7bb7760d11e75d3f8ab4fd0ef1d903ec3219
-        kafka-k3s/agent-jar: 683243bfef5d8d11ac4834d832f70160f0a3bfb398254b3fd6a2c70d384973f2
+        kafka-k3s/config-sha256: 7e07db88cf036751ef1355f3e2ef531f59719617d968f9edad9314c00335eb6f
+        kafka-k3s/agent-jar: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false
