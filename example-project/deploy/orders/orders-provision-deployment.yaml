@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          2339d9b92baeb303c2da4d3c298943dcf59c585ac0a5a7923deae655385186f5
+          387664731a926ed076ec353baa0e2d416b716262000e3a499d0e70445d2b9ac7
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -75,8 +75,10 @@ spec:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - listener.name.client.max.connections was unset and is now 18000.
 #>   - listener.name.outside.max.connections was unset and is now 10800.
+#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 106954752.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - log.segment.bytes was 1073741824 and is now 134217728.
+#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 5400.
 #>   - metrics.plugin.password was set and is now unset.
 #>   - metrics.plugin.place was set and is now unset.

@@ -64,8 +64,10 @@ spec:
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - listener.name.client_tls.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 106954752.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - log.segment.bytes was 1073741824 and is now 134217728.
+#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - min.insync.replicas was 1 and is now 2.
 #>   - The StorageClass of the brokers was the default class and is now local-path.

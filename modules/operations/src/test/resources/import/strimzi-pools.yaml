@@ -93,7 +93,9 @@ spec:
 #>   - listener.name.external.max.connections was unset and is now 6000.
 #>   - listener.name.tls.max.connections was unset and is now 6000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 67108864.
+#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 106954752.
 #>   - log.retention.hour was set and is now unset (KK3008).
+#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - message.max.bytes was 10MB and is now 1048588 (KK0003).
 #>   - unclean.leader.election.enable was true and is now false (KK3014).

@@ -52,8 +52,10 @@ spec:
 #>   - inter.broker.protocol.version was 3.7 and is now 3.9-IV0 (KK3010).
 #>   - listener.name.client.max.connections was unset and is now 3000.
 #>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
+#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 106954752.
 #>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
 #>   - log.segment.bytes was 1073741824 and is now 134217728.
+#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 900.
 #>   - The Kafka version was 3.7.0 and is now 3.9.2.
 #>   - The number of known KRaft controllers was 0 and is now 3.

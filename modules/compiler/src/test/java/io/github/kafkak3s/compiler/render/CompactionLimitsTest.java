@@ -19,8 +19,11 @@ class CompactionLimitsTest {
       """)
   void fitsRateAndDelayToVolume(String size, String field, long rateMib, String delayMillis) {
     Map<String, String> config = Clusters.minimalCluster(
-            "spec: {nodePools: {kafka: {replicas: 3, storage: {size: %s}}}, %s}".formatted(size, field))
-        .brokers().get(0).options();
+            "spec: {nodePools: {kafka: {replicas: 3, storage: {size: %s}}}, %s}"
+                .formatted(size, field))
+        .brokers()
+        .get(0)
+        .options();
 
     assertEquals(Long.toString(rateMib << 20), config.get("log.cleaner.io.max.bytes.per.second"));
     assertEquals(delayMillis, config.get("log.segment.delete.delay.ms"));

@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.start.EnvVariable;
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,6 +56,12 @@ public record Settings(Map<String, Optional<String>> values, OptionCatalogue cat
   static String display(Optional<KafkaOption> option, String value) {
     if (value.isEmpty()) {
       return "empty";
+    }
+    if (option.filter(each -> each.type() == KafkaOption.Type.DOUBLE).isPresent()
+        && value.matches("[0-9]\\.[0-9]+E[0-9]{1,3}")) {
+      return Double.parseDouble(value) == Double.MAX_VALUE
+          ? "unlimited"
+          : new BigDecimal(value).toPlainString();
     }
     boolean isPublic =
         value.equals(UNSET) || option.filter(each -> !each.isPassword()).isPresent();
