@@ -107,6 +107,15 @@ class FullDisksTest {
         deletions(help(report, Map.of("debug", "retention.bytes=201326593", "big", ""))));
   }
 
+  @ParameterizedTest
+  @CsvSource({"retention.ms=-1, true", "'retention.ms=-1,retention.bytes=2000000000', false"})
+  void inheritedSizeLimitDoesNotMakeRecordsExpendable(String config, boolean isLastResort)
+      throws Exception {
+    String help = help(FULL + segments("events"), Map.of("events", config));
+
+    assertEquals(isLastResort, help.contains("last resort"), help);
+  }
+
   @Test
   void doesNotCompactTopicWithEmptyPolicy() throws Exception {
     String help = help(FULL + segments("audit"), Map.of("audit", "cleanup.policy="));

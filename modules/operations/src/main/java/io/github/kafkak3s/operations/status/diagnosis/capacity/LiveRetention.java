@@ -7,8 +7,13 @@ import io.github.kafkak3s.operations.status.model.TopicSettings;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The retention that is in effect for a live topic. */
-record LiveRetention(String topic, TopicRetention settings) {
+/**
+ * The retention that is in effect for a live topic.
+ *
+ * @param setsSize whether the topic has its own retention.bytes. The brokers' default only protects
+ *     the disk, and does not mean that records may expire
+ */
+record LiveRetention(String topic, TopicRetention settings, boolean setsSize) {
 
   /** The kinds of topics, which differ in what a lower retention does. */
   enum Kind {
@@ -32,7 +37,10 @@ record LiveRetention(String topic, TopicRetention settings) {
     for (String property : TopicRetention.PROPERTIES) {
       settings.effectiveValue(topic, property).ifPresent(value -> values.put(property, value));
     }
-    return new LiveRetention(topic, TopicRetention.KAFKA_DEFAULTS.with(values));
+    return new LiveRetention(
+        topic,
+        TopicRetention.KAFKA_DEFAULTS.with(values),
+        settings.overridesOf(topic).containsKey(RetentionLimit.SIZE.property()));
   }
 
   Kind kind() {
@@ -45,8 +53,12 @@ record LiveRetention(String topic, TopicRetention settings) {
     if (settings.isCompacted()) {
       return Kind.COMPACTED;
     }
-    long limit =
-        Math.min(settings.amount(RetentionLimit.TIME), settings.amount(RetentionLimit.SIZE));
-    return limit == RetentionLimit.UNLIMITED ? Kind.PERMANENT : Kind.EXPIRING;
+    boolean expires =
+        isLimited(RetentionLimit.TIME) || (setsSize && isLimited(RetentionLimit.SIZE));
+    return expires ? Kind.EXPIRING : Kind.PERMANENT;
+  }
+
+  private boolean isLimited(RetentionLimit limit) {
+    return settings.amount(limit) != RetentionLimit.UNLIMITED;
   }
 }
