@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.Reader;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -355,9 +356,16 @@ public final class LoopbackClientMain {
       withRetries(() -> admin.describeConfigs(List.of(resource)).all())
           .get(resource)
           .entries()
-          .forEach(entry ->
-              printResponseLine(entry.name(), String.valueOf(entry.value()), entry.source()));
+          .forEach(entry -> printResponseLine(entry.name(), plainValue(entry), entry.source()));
     }
+  }
+
+  /** Returns the value without the exponent that Kafka uses for a large double. */
+  private static String plainValue(ConfigEntry entry) {
+    if (entry.type() == ConfigEntry.ConfigType.DOUBLE && entry.value() != null) {
+      return new BigDecimal(entry.value()).toPlainString();
+    }
+    return String.valueOf(entry.value());
   }
 
   /** Retries a request on retriable errors, for example until a new topic reaches every broker. */
