@@ -81,7 +81,7 @@ record ReleasedBundle(String name, Level level) {
       case "lost-server", "synced-restore" -> Level.DISK_FAILURES;
       case "declared-volumes", "dns-outages" -> Level.DNS_OUTAGES;
       case "clock-safe-backups", "partial-failures" -> Level.PARTIAL_FAILURES;
-      case "space-guard" -> Level.AGENT_HEALTH;
+      case "rejected-writes", "space-guard" -> Level.AGENT_HEALTH;
       default -> Level.INITIAL;
     };
     return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
