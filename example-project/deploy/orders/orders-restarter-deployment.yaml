@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=b26a02dbde
+            - orders=6312c3c847
           resources:
             requests:
               cpu: 20m

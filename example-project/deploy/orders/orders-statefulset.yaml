@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: b26a02dbde
+    kafka-k3s/rollout: 6312c3c847
     kafka-k3s/defaults: "15"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -43,7 +43,7 @@ spec:
         kafka-k3s/controller: "true"
       annotations:
         kafka-k3s/config-sha256: 2761b122f86ea638002de004f3bafded8e7aebbba4843bdb451fd011b6b343e1
-        kafka-k3s/agent-jar: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
+        kafka-k3s/agent-jar: 14f6defad3b6791fb21e870c3713ebb25861f025ccf207cdedf9e495ffaedeaf
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false

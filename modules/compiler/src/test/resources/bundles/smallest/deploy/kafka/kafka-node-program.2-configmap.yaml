@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: fd9a79479d8b0d323ca4cf3b3bd37b805b9cb573126ac7b8ee70a346f94d916e
+    kafka-k3s/jar-sha256: b5fa57fba77fd276e29fd7454430a4d9270b41727794c837f4a6cbcb45d32f61
 binaryData:
-  node-2-fd9a79479d8b0d32.jar: BASE64
+  node-2-b5fa57fba77fd276.jar: BASE64

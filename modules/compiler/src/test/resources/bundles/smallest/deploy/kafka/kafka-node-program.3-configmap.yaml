@@ -23,6 +23,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 24ebf77723988bf3cdfb22af8b34e13a12716dc1657c8b77e381cde60aeb47d9
+    kafka-k3s/jar-sha256: 7683723d022541072ca151178f6c13e86db87785e78d4515bdb1a3e1415b0ced
 binaryData:
-  node-3-24ebf77723988bf3.jar: BASE64
+  node-3-7683723d02254107.jar: BASE64

@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
+    kafka-k3s/jar-sha256: 14f6defad3b6791fb21e870c3713ebb25861f025ccf207cdedf9e495ffaedeaf
     kafka-k3s/program-version: "12"
 binaryData:
   node.jar: BASE64

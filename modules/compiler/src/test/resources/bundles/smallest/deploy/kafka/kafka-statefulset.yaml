@@ -41,7 +41,7 @@ spec:
         kafka-k3s/controller: "true"
       annotations:
         kafka-k3s/config-sha256: 7e07db88cf036751ef1355f3e2ef531f59719617d968f9edad9314c00335eb6f
-        kafka-k3s/agent-jar: 3471fc98a23d733c75ea6115302ef6301fdec034a28d03177b80a85d4412d602
+        kafka-k3s/agent-jar: 14f6defad3b6791fb21e870c3713ebb25861f025ccf207cdedf9e495ffaedeaf
     spec:
       serviceAccountName: kafka
       automountServiceAccountToken: false

@@ -13,6 +13,7 @@ import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.job.Settings;
 import io.github.kafkak3s.backup.restore.Recovery;
 import io.github.kafkak3s.backup.restore.Restore;
+import io.github.kafkak3s.program.Directories;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
@@ -164,7 +165,7 @@ final class BrokerJob {
 
   private void cleanUp() throws IOException {
     for (Disk disk : disks) {
-      Disk.deleteRecursively(isBackup ? disk.linksDirectory() : disk.downloadsDirectory());
+      Directories.deleteRecursively(isBackup ? disk.linksDirectory() : disk.downloadsDirectory());
     }
   }
 }

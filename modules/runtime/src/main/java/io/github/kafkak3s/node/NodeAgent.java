@@ -141,7 +141,7 @@ public final class NodeAgent {
 
   private void shutDownWhenDiskHangs() {
     DiskWatchdog watchdog = new DiskWatchdog(node, context.view());
-    context.reports().addUsage(watchdog::report);
+    watchdog.publishTo(context.reports());
     startChecks.add(watchdog::logFailingDisks);
     for (DiskProbe probe : watchdog.probes()) {
       tasks.add("disk-probe", DiskProbe.PAUSE_MILLIS, probe::run);
@@ -153,7 +153,7 @@ public final class NodeAgent {
 
   private void limitProducerIds() {
     ProducerIdLimit limit = new ProducerIdLimit();
-    context.reports().addUsage(limit::report);
+    limit.publishTo(context.reports());
     tasks.add("producer-id-limit", ProducerIdLimit.PAUSE_MILLIS, limit::run);
   }
 

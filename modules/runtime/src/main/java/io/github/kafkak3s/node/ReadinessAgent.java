@@ -85,8 +85,7 @@ public final class ReadinessAgent {
       // Let Kafka start, because its own message about an invalid config is more useful.
       writeStatusFile(file, "the config of " + node.pod() + " is invalid: " + e);
     }
-    UsageReporter usage = new UsageReporter(node, reports);
-    reportUsage(tasks, node, usage, file.resolveSibling(UsageReporter.FILE_NAME));
+    reportUsage(tasks, node, reports, file.resolveSibling(UsageReporter.FILE_NAME));
     if (node.isBroker()) {
       tasks.add("backup-links", LINKS_PAUSE_MILLIS, () -> {
         AbandonedBackupLinks.delete(node.logDirectories());
@@ -96,11 +95,12 @@ public final class ReadinessAgent {
   }
 
   private static void reportUsage(
-      TaskRunner tasks, NodeProperties node, UsageReporter usage, Path file) {
+      TaskRunner tasks, NodeProperties node, Reports reports, Path file) {
     if (AgentPort.number().isEmpty()) {
       return;
     }
     int port = AgentPort.number().getAsInt();
+    UsageReporter usage = new UsageReporter(node, reports);
     tasks.add("usage", UsageReporter.PAUSE_MILLIS, () -> {
       writeStatusFile(file, usage.measure());
       return UsageReporter.PAUSE_MILLIS;
@@ -109,7 +109,7 @@ public final class ReadinessAgent {
       InetAddress address =
           node.bindHost().isEmpty() ? null : InetAddress.getByName(node.bindHost());
       MetricsEndpoint endpoint =
-          new MetricsEndpoint(new ServerSocket(port, /* backlog= */ 0, address), usage::page);
+          new MetricsEndpoint(new ServerSocket(port, /* backlog= */ 0, address), reports::page);
       tasks.add("agent-port", FIRST_PAUSE_MILLIS, () -> {
         endpoint.serveNextRequest();
         return 0;

@@ -21,6 +21,7 @@ import io.github.kafkak3s.backup.restore.Restore;
 import io.github.kafkak3s.compiler.SampleBundles;
 import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.BareNodes;
+import io.github.kafkak3s.program.Directories;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -123,7 +124,7 @@ final class InProcessBackups implements AutoCloseable {
       new Backup(admin, settings(settings), "kafka-" + broker, List.of(disk(broker)), report).run();
       report.markSucceeded("The backup is complete.");
     } finally {
-      Disk.deleteRecursively(disk(broker).linksDirectory());
+      Directories.deleteRecursively(disk(broker).linksDirectory());
     }
     awaitRestorePoint();
     return log.toString();

@@ -13,6 +13,7 @@ import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.cluster.Groups;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.Requests;
+import io.github.kafkak3s.program.Directories;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -113,7 +114,7 @@ class LostClusterTest {
     Files.delete(repository);
     cluster.createTopic(new NewTopic("orders", 1, (short) 1), 0);
     cluster.backUp(0);
-    Disk.deleteRecursively(repository);
+    Directories.deleteRecursively(repository);
     Files.move(hidden, repository);
 
     cluster.run(0, "check");
@@ -211,7 +212,7 @@ class LostClusterTest {
   @Order(8)
   void continuesRepositoryAndLedgerOfPreviousRelease() throws Exception {
     loseCluster();
-    Disk.deleteRecursively(cluster.repository("repository"));
+    Directories.deleteRecursively(cluster.repository("repository"));
     cluster.createTopic(new NewTopic("in", 1, (short) 1), RECORDS);
     cluster.createTopic(new NewTopic("out", 1, (short) 1), RECORDS);
     cluster.runPreviousRelease("backup", "firstBroker=kafka-0");
@@ -265,7 +266,7 @@ class LostClusterTest {
     String intact = "restore/before=" + Instant.now();
     cluster.broker(0).stop();
     for (String topic : List.of(BackupLedger.TOPIC, "out")) {
-      Disk.deleteRecursively(cluster.disk(0).logDirectory().resolve(topic + "-0"));
+      Directories.deleteRecursively(cluster.disk(0).logDirectory().resolve(topic + "-0"));
     }
     cluster.broker(0).start().awaitLog("Kafka Server started");
     assertEquals(List.of(), cluster.read("out", 0));
@@ -398,7 +399,7 @@ class LostClusterTest {
     startAgainWithOrders();
     cluster.broker(0).stop();
     for (String partition : List.of(BackupLedger.TOPIC + "-0", "orders-0", "orders-1")) {
-      Disk.deleteRecursively(cluster.disk(0).logDirectory().resolve(partition));
+      Directories.deleteRecursively(cluster.disk(0).logDirectory().resolve(partition));
     }
     cluster.broker(0).start().awaitLog("Kafka Server started");
     for (int partition = 0; partition < 2; partition++) {
@@ -413,7 +414,7 @@ class LostClusterTest {
 
   private static void startAgainWithOrders() throws Exception {
     loseCluster();
-    Disk.deleteRecursively(cluster.repository("repository"));
+    Directories.deleteRecursively(cluster.repository("repository"));
     cluster.createTopic(new NewTopic("orders", 2, (short) 1).configs(UNLIMITED_SIZE), RECORDS);
     cluster.backUp(0);
   }
@@ -425,7 +426,7 @@ class LostClusterTest {
 
   private static void loseCluster() throws Exception {
     cluster.deleteTopics(cluster.topicNames().toArray(String[]::new));
-    Disk.deleteRecursively(cluster.disk(0).workDirectory());
+    Directories.deleteRecursively(cluster.disk(0).workDirectory());
   }
 
   private static String verdictInLedger() throws Exception {

@@ -12,6 +12,7 @@ import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.program.Directories;
 import io.github.kafkak3s.program.memory.Fact;
 import io.github.kafkak3s.program.memory.Memory;
 import io.github.kafkak3s.program.retention.Limit;
@@ -119,7 +120,7 @@ class RestoreTest {
   void refusesTopicThatKeptItsIdButLostRecordsUntilItIsDeleted() throws Exception {
     Uuid id = topicId("wiped");
     cluster.broker(0).stop();
-    Disk.deleteRecursively(cluster.disk(0).logDirectory().resolve("wiped-1"));
+    Directories.deleteRecursively(cluster.disk(0).logDirectory().resolve("wiped-1"));
     cluster.broker(0).start().awaitLog("Kafka Server started");
     assertEquals(List.of(), cluster.read("wiped", 1));
     assertEquals(id, topicId("wiped"));

@@ -10,6 +10,7 @@ import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.segments.SegmentLinks;
+import io.github.kafkak3s.program.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class SegmentLinksTest {
     }
     SegmentLinks.create(partition, links);
     assertTrue(Files.isSameFile(partition.resolve("20.log"), links.resolve("20.log")));
-    Disk.deleteRecursively(partition);
+    Directories.deleteRecursively(partition);
     assertEquals(Map.of("10.log", "old", "20.log", "active"), readLinks());
   }
 

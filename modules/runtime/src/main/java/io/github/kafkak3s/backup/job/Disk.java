@@ -108,13 +108,4 @@ public final class Disk {
       return files.sorted().collect(Collectors.toList());
     }
   }
-
-  public static void deleteRecursively(Path path) throws IOException {
-    if (Files.isDirectory(path)) {
-      for (Path child : list(path)) {
-        deleteRecursively(child);
-      }
-    }
-    Files.deleteIfExists(path);
-  }
 }

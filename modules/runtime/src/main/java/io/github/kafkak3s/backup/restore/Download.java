@@ -8,6 +8,7 @@ import io.github.kafkak3s.backup.repository.PartitionBackup;
 import io.github.kafkak3s.backup.repository.Restic;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
 import io.github.kafkak3s.backup.segments.RebuiltLog;
+import io.github.kafkak3s.program.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ final class Download {
         }
       }
     }
-    Disk.deleteRecursively(saved);
+    Directories.deleteRecursively(saved);
     return repeated;
   }
 

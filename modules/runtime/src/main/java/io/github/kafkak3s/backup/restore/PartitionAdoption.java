@@ -5,6 +5,7 @@ import io.github.kafkak3s.backup.job.BackupException;
 import io.github.kafkak3s.backup.job.Disk;
 import io.github.kafkak3s.backup.job.Requests;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.Directories;
 import io.github.kafkak3s.program.SyncedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -236,7 +237,7 @@ final class PartitionAdoption {
             && Integer.parseInt(name.group(2)) >= partitionCounts.getOrDefault(name.group(1), 0)
             && Files.exists(directory.resolve(MARKER_FILE))
             && !Files.exists(directory.resolve("partition.metadata"))) {
-          Disk.deleteRecursively(directory);
+          Directories.deleteRecursively(directory);
         }
       }
     }

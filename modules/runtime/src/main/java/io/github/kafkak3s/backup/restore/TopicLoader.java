@@ -13,6 +13,7 @@ import io.github.kafkak3s.backup.job.Settings.Waiver;
 import io.github.kafkak3s.backup.repository.Origins;
 import io.github.kafkak3s.backup.repository.Restic;
 import io.github.kafkak3s.backup.repository.TopicToRestore;
+import io.github.kafkak3s.program.Directories;
 import io.github.kafkak3s.program.DiskSpace;
 import io.github.kafkak3s.program.ledger.BackupLedger;
 import io.github.kafkak3s.program.ledger.RestoredTopic;
@@ -129,7 +130,7 @@ final class TopicLoader {
   /** Selects the next batch. If it is empty, some topics have failed or must wait for consumers. */
   private Batch awaitNextBatch() throws IOException, ExecutionException, InterruptedException {
     for (Disk disk : disks) {
-      Disk.deleteRecursively(disk.downloadsDirectory());
+      Directories.deleteRecursively(disk.downloadsDirectory());
     }
     Set<String> active = findActiveGroups(pending.keySet());
     List<TopicToRestore> ready = new ArrayList<>(pending.keySet());

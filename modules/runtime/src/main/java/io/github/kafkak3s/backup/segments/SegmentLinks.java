@@ -1,6 +1,6 @@
 package io.github.kafkak3s.backup.segments;
 
-import io.github.kafkak3s.backup.job.Disk;
+import io.github.kafkak3s.program.Directories;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ public final class SegmentLinks {
       if (tryCreate(partition, links)) {
         return;
       }
-      Disk.deleteRecursively(links);
+      Directories.deleteRecursively(links);
       Thread.sleep(RETRY_MILLIS);
     }
     throw new IOException("The segments of " + partition + " keep changing.");

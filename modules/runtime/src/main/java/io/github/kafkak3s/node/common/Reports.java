@@ -2,15 +2,15 @@ package io.github.kafkak3s.node.common;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The output of the agent's tasks: for the {@code status} goal, for Prometheus and for the other
@@ -20,8 +20,7 @@ public final class Reports {
 
   private final NodeProperties node;
   private final List<Consumer<Map<String, Long>>> usage = new CopyOnWriteArrayList<>();
-  private final Map<String, Supplier<Number>> gauges = new ConcurrentSkipListMap<>();
-  private final Map<String, Supplier<List<String>>> labeledGauges = new ConcurrentSkipListMap<>();
+  private final Map<String, Supplier<String>> gauges = new ConcurrentSkipListMap<>();
   private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
 
   public Reports(NodeProperties node) {
@@ -35,16 +34,22 @@ public final class Reports {
 
   /** Adds the metric {@code kafka_node_<name>}. It is left out while its value is null. */
   public void addGauge(String name, Supplier<Number> value) {
-    gauges.put(name, value);
+    gauges.put(name, () -> {
+      Number current = value.get();
+      return current == null ? "" : formatGauge(name, Stream.of(" " + current));
+    });
   }
 
   /** Adds the metric {@code kafka_node_<name>}, with the value 1 for each value of a label. */
   public void addLabeledGauge(String name, String label, Supplier<Set<String>> values) {
-    labeledGauges.put(
-        name,
-        () -> values.get().stream()
-            .map(value -> label + "=\"" + value + "\"")
-            .collect(Collectors.toList()));
+    Function<String, String> toSample = value -> "{" + label + "=\"" + value + "\"} 1";
+    gauges.put(name, () -> formatGauge(name, values.get().stream().map(toSample)));
+  }
+
+  private static String formatGauge(String name, Stream<String> samples) {
+    String metric = "kafka_node_" + name;
+    return "# TYPE " + metric + " gauge\n"
+        + samples.map(sample -> metric + sample + "\n").collect(Collectors.joining());
   }
 
   /** Publishes ASCII text on the {@link AgentPort}, which has no authentication. */
@@ -56,17 +61,11 @@ public final class Reports {
     usage.forEach(source -> source.accept(values));
   }
 
-  public void forEachGauge(BiConsumer<String, Number> action) {
-    gauges.forEach((name, value) -> action.accept(name, value.get()));
-  }
-
-  /** Passes each gauge's name, and the labels of its series, such as {@code partition="a-0"}. */
-  public void forEachLabeledGauge(BiConsumer<String, List<String>> action) {
-    labeledGauges.forEach((name, series) -> action.accept(name, series.get()));
-  }
-
-  public Optional<String> findPage(String name) {
-    return Optional.ofNullable(pages.get(name))
-        .map(text -> AgentPort.header(node.host(), name) + text.get());
+  /** Returns a published page, or the metrics in Prometheus's text format for any other name. */
+  public String page(String name) {
+    if (pages.containsKey(name)) {
+      return AgentPort.header(node.host(), name) + pages.get(name).get();
+    }
+    return gauges.values().stream().map(Supplier::get).collect(Collectors.joining());
   }
 }

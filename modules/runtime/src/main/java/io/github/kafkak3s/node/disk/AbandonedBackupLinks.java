@@ -2,16 +2,15 @@ package io.github.kafkak3s.node.disk;
 
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.kafkak3s.program.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +41,7 @@ public final class AbandonedBackupLinks {
     try (FileChannel lock = FileChannel.open(lockFile.get(), WRITE)) {
       if (lock.tryLock() != null) {
         for (Path work : workDirectories) {
-          deleteRecursively(work.resolve(LINKS));
+          Directories.deleteRecursively(work.resolve(LINKS));
         }
       }
     }
@@ -59,15 +58,5 @@ public final class AbandonedBackupLinks {
         .map(parent -> parent.resolve(WORK_DIRECTORY))
         .filter(Files::isDirectory)
         .findFirst();
-  }
-
-  private static void deleteRecursively(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).collect(Collectors.toList())) {
-          Files.delete(path);
-        }
-      }
-    }
   }
 }

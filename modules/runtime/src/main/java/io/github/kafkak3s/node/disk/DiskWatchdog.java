@@ -5,6 +5,7 @@ import io.github.kafkak3s.node.common.ClusterView;
 import io.github.kafkak3s.node.common.HostAndPort;
 import io.github.kafkak3s.node.common.NodeConnection;
 import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.internals.BrokerThreads;
 import io.github.kafkak3s.node.tasks.TaskRunner;
 import java.io.IOException;
@@ -64,12 +65,16 @@ public final class DiskWatchdog {
     return List.copyOf(probes);
   }
 
-  /** Adds the measurements of the slowest disk to a usage report. */
-  public void report(Map<String, Long> values) {
+  /** Adds the measurements of the slowest disk to the usage report and to the metrics. */
+  public void publishTo(Reports reports) {
+    reports.addUsage(this::report);
+    reports.addGauge("disk_wait_seconds", () -> waitMillis() / 1_000.0);
+    reports.addGauge("disk_sync_seconds", () -> syncMillis() / 1_000.0);
+  }
+
+  private void report(Map<String, Long> values) {
     values.put("disk.waitMillis", waitMillis());
-    values.put(
-        "disk.syncMillis",
-        probes.stream().mapToLong(DiskProbe::medianMillis).max().orElse(0));
+    values.put("disk.syncMillis", syncMillis());
     if (probes.stream().anyMatch(DiskProbe::isFailing)) {
       values.put("disk.failing", 1L);
     }
@@ -93,6 +98,10 @@ public final class DiskWatchdog {
 
   private long waitMillis() {
     return probes.stream().mapToLong(DiskProbe::waitMillis).max().orElse(0);
+  }
+
+  private long syncMillis() {
+    return probes.stream().mapToLong(DiskProbe::medianMillis).max().orElse(0);
   }
 
   /** Shuts down this broker if its disk hangs, and returns the milliseconds until the next run. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.node.heap;
 
+import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.internals.KafkaGauges;
 import io.github.kafkak3s.node.internals.PartitionLog;
 import io.github.kafkak3s.program.admin.Log;
@@ -38,12 +39,16 @@ public final class ProducerIdLimit {
   private final Map<String, Long> sweepNanosByTopic = new HashMap<>();
   private final Map<String, Long> expiredSinceRollByTopic = new HashMap<>();
 
-  /** Adds the topics whose producers have recently expired early to a usage report. */
-  public void report(Map<String, Long> values) {
-    expirationMillisByTopic.forEach((topic, millis) -> {
-      values.put("producerIds.expirationMillis." + topic, millis);
-      values.merge("producerIds.expirationMillis", millis, Math::min);
-    });
+  /** Adds the recent early expirations to the usage report, and the shortest to the metrics. */
+  public void publishTo(Reports reports) {
+    reports.addUsage(values -> expirationMillisByTopic.forEach(
+        (topic, millis) -> values.put("producerIds.expirationMillis." + topic, millis)));
+    reports.addGauge("producer_id_expiration_seconds", this::shortestExpirationSeconds);
+  }
+
+  private Double shortestExpirationSeconds() {
+    Optional<Long> shortest = expirationMillisByTopic.values().stream().min(Long::compare);
+    return shortest.map(millis -> millis / 1_000.0).orElse(null);
   }
 
   /** Runs one round, and returns the milliseconds until the next. */

@@ -7,6 +7,7 @@ import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.internals.KafkaGauges;
 import io.github.kafkak3s.node.internals.KafkaInternalsException;
 import io.github.kafkak3s.node.internals.PartitionLog;
+import io.github.kafkak3s.program.DiskSpace;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,6 +45,10 @@ public final class UsageReporter {
   public UsageReporter(NodeProperties node, Reports reports) {
     this.node = node;
     this.reports = reports;
+    reports.addGauge("heap_used_bytes", () -> latest.get("heap.used"));
+    reports.addGauge("heap_size_bytes", () -> latest.get("heap.total"));
+    reports.addGauge("disk_used_bytes", () -> latest.get("disk.used"));
+    reports.addGauge("disk_size_bytes", () -> latest.get("disk.total"));
   }
 
   /** Measures again, and returns the content of the file. */
@@ -82,45 +86,6 @@ public final class UsageReporter {
     }
   }
 
-  /** Returns a page for another agent, or the metrics for any other name. */
-  public String page(String name) {
-    return reports.findPage(name).orElseGet(this::prometheusText);
-  }
-
-  /** Returns the last measurement in the text format of Prometheus. */
-  private String prometheusText() {
-    Map<String, Long> current = new TreeMap<>();
-    reports.putUsage(current);
-    StringBuilder gauges = new StringBuilder();
-    reports.forEachGauge((name, value) -> gauges.append(gauge(name, value)));
-    reports.forEachLabeledGauge((name, series) -> gauges.append(labeledGauge(name, series)));
-    return gauges
-        + gauge("heap_used_bytes", latest.get("heap.used"))
-        + gauge("heap_size_bytes", latest.get("heap.total"))
-        + gauge("disk_used_bytes", latest.get("disk.used"))
-        + gauge("disk_size_bytes", latest.get("disk.total"))
-        + secondsGauge("disk_wait_seconds", current.get("disk.waitMillis"))
-        + secondsGauge("disk_sync_seconds", current.get("disk.syncMillis"))
-        + secondsGauge(
-            "producer_id_expiration_seconds", current.get("producerIds.expirationMillis"));
-  }
-
-  private static String labeledGauge(String name, List<String> series) {
-    StringBuilder text = new StringBuilder("# TYPE kafka_node_" + name + " gauge\n");
-    series.forEach(labels -> text.append("kafka_node_" + name + "{" + labels + "} 1\n"));
-    return text.toString();
-  }
-
-  private static String secondsGauge(String name, Long millis) {
-    return millis == null ? "" : gauge(name, millis / 1_000.0);
-  }
-
-  private static String gauge(String name, Number value) {
-    return value == null
-        ? ""
-        : String.format("# TYPE kafka_node_%1$s gauge\nkafka_node_%1$s %2$s\n", name, value);
-  }
-
   private static Optional<Long> heapAfterLastCollection() {
     return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
         .map(GarbageCollectorMXBean::getLastGcInfo)
@@ -139,18 +104,15 @@ public final class UsageReporter {
         .sum();
   }
 
-  /** Like the kubelet, counts the blocks that are reserved for root as used. */
   private void putFullestDisk(Map<String, Long> values) {
-    double fullest = -1;
-    for (Path directory : node.logDirectories()) {
-      long total = directory.toFile().getTotalSpace();
-      long used = total - directory.toFile().getUsableSpace();
-      if (total > 0 && (double) used / total > fullest) {
-        fullest = (double) used / total;
-        values.put("disk.total", total);
-        values.put("disk.used", used);
-      }
-    }
+    node.logDirectories().stream()
+        .map(DiskSpace::of)
+        .filter(disk -> disk.total() > 0)
+        .min(Comparator.comparingDouble(disk -> (double) disk.free() / disk.total()))
+        .ifPresent(disk -> {
+          values.put("disk.total", disk.total());
+          values.put("disk.used", disk.total() - disk.free());
+        });
   }
 
   private static void putLargest(

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.node.common.ClusterView;
+import io.github.kafkak3s.node.common.NodeProperties;
+import io.github.kafkak3s.node.common.Reports;
 import io.github.kafkak3s.node.usage.MetricsEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -98,6 +101,16 @@ class DiskWatchdogTest {
     assertTrue(hasRespondingDisks("kafka_node_disk_wait_seconds 4.9\n"));
     assertFalse(hasRespondingDisks("kafka_node_disk_wait_seconds 5.0\n"));
     assertFalse(hasRespondingDisks("kafka_node_heap_used_bytes 1\n"));
+  }
+
+  @Test
+  void publishesTheMetricThatOtherBrokersRead(@TempDir Path directory) throws Exception {
+    Path config = Files.writeString(directory.resolve("kafka-0.properties"), "log.dirs=.");
+    NodeProperties node = new NodeProperties(config);
+    Reports reports = new Reports(node);
+    new DiskWatchdog(node, new ClusterView()).publishTo(reports);
+
+    assertTrue(hasRespondingDisks(reports.page("")));
   }
 
   private static boolean hasRespondingDisks(String metrics) throws Exception {

@@ -47,13 +47,14 @@ class UsageReporterTest {
     Path config = Files.writeString(directory.resolve("kafka-0.properties"), "log.dirs=missing,.");
     NodeProperties node = new NodeProperties(config);
     Reports reports = new Reports(node);
-    reports.addUsage(values -> values.put("disk.waitMillis", 1_500L));
+    reports.addGauge("disk_wait_seconds", () -> 1.5);
+    reports.addGauge("clock_offset_seconds", () -> null);
     reports.addLabeledGauge("damaged_replicas", "partition", () -> Set.of("orders-0"));
     UsageReporter usage = new UsageReporter(node, reports);
     System.gc();
     assertFalse(usage.measure().contains("producerIds"));
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      MetricsEndpoint endpoint = new MetricsEndpoint(server, usage::page);
+      MetricsEndpoint endpoint = new MetricsEndpoint(server, reports::page);
       new Socket(server.getInetAddress(), server.getLocalPort()).close();
       endpoint.serveNextRequest();
 
@@ -64,6 +65,7 @@ class UsageReporterTest {
       String body = response.get().body();
       assertTrue(body.contains("\nkafka_node_heap_used_bytes "), body);
       assertTrue(body.contains("\nkafka_node_disk_wait_seconds 1.5\n"), body);
+      assertFalse(body.contains("clock_offset_seconds"), body);
       assertTrue(body.contains("\nkafka_node_damaged_replicas{partition=\"orders-0\"} 1\n"), body);
       assertTrue(
           body.contains("\nkafka_node_disk_size_bytes " + Path.of(".").toFile().getTotalSpace()),
