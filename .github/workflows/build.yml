@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # The first four jobs run what .ci/run runs on one machine, apart from the end-to-end tests.
+  # The first four jobs run what .ci/run --all runs on one machine, apart from the end-to-end tests.
   verify:
     name: mvn verify
     runs-on: ubuntu-24.04

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the nightly Jobs of a cluster whose repository is not found. */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
+@Tag("long")
 class FirstRepositoryTest {
   private static final List<String> NIGHTLY_COMMANDS = List.of("prune", "verify");
 

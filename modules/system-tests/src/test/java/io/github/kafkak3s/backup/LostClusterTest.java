@@ -48,6 +48,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostClusterTest {
   private static final int RECORDS = 3;

@@ -12,6 +12,7 @@ import io.github.kafkak3s.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,13 +63,28 @@ class CiScriptTest {
   @Test
   void reportsFailedSlowTestsWithoutWaitingForTheChecks() throws Exception {
     shellScript(".ci/checks", "exec sleep infinity");
-    shellScript("mvn", "case $* in *'-pl !'*) " + RECORD_JOB + "; echo broken test; exit 5;; esac");
-    shellScript(".ci/e2e", AWAIT_JOB);
+    shellScript("mvn", "case $* in *'-pl !'*) echo broken test; exit 5;; esac");
 
     String output = run(5);
 
-    assertContains("broken test\nThe background job \"slow\" has failed", output);
-    assertFalse(output.contains("=== the rest of"), output);
+    assertContains("broken test", output);
+    assertFalse(output.contains("=== end-to-end"), output);
+  }
+
+  @Test
+  void runsLongTestsOnlyOnRequest() throws Exception {
+    shellScript("mvn", "echo $*");
+    shellScript(".ci/e2e", "echo $*");
+    shellScript(".ci/checks", "echo matrix: passed");
+
+    String byDefault = run(0);
+    String all = run(0, "--all");
+
+    assertContains("-Dtests.excluded=long,", byDefault);
+    assertContains("-Dtest=ScalingE2E#", byDefault);
+    assertContains("not part of this run: the long tests", byDefault);
+    assertContains("-Dtest=FaultsE2E,UpgradeGoalE2E,ScalingE2E#", all);
+    assertFalse(all.contains("long"), all);
   }
 
   @Test
@@ -89,9 +105,10 @@ class CiScriptTest {
     assertTrue(Files.writeString(file, text).toFile().setExecutable(true));
   }
 
-  private String run(int exitCode) throws Exception {
+  private String run(int exitCode, String... arguments) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(root.resolve(".ci/run").toString()).redirectErrorStream(true);
+    Collections.addAll(builder.command(), arguments);
     builder.environment().put("MVN", root.resolve("mvn").toString());
     builder.environment().put("ROOT", root.toString());
     Process process = builder.start();

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the readiness condition that a rolling update waits for. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
+@Tag("long")
 class RollingUpdateTest {
   @Test
   void brokerIsReadyOnlyWhenReplicasAreInSync() throws Exception {

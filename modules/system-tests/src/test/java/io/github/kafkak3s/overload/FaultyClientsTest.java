@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Runs several faulty clients beside a correct client. Only the leak reaches its limit. */
 @Requires(Requirement.LINUX)
 @Tag("slow")
+@Tag("long")
 class FaultyClientsTest {
   @Test
   void servesCorrectClientsBesideFaultyClients() throws Exception {

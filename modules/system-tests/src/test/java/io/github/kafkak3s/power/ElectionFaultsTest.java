@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Requires(Requirement.LINUX)
 @Tag("slow")
+@Tag("long")
 class ElectionFaultsTest {
   private static final String RELEASE = SampleBundles.RELEASE;
   private static final String[] BROKERS = {"kafka-0", "kafka-1", "kafka-2"};

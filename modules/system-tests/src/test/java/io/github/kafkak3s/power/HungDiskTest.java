@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 @Requires(Requirement.LINUX)
 @Tag("slow")
+@Tag("long")
 class HungDiskTest {
   private static final String SHUTDOWN = "Shutting down because the disk";
   private static final Pattern WAIT = Pattern.compile("disk.waitMillis=([0-9]+)");

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** The short version of {@link PowerCutAllReleasesTest}. */
 @Tag("slow")
+@Tag("long")
 class PowerCutTest {
   @Test
   void damagedOrEmptyDiskErasesNothing() throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs seeded sequences of events. tools/README.md describes the system properties. */
 @Requires({Requirement.LINUX, Requirement.RESTIC})
 @Tag("slow")
+@Tag("long")
 @Timeout(value = 6, unit = TimeUnit.HOURS) // The number of seeds is a parameter.
 class RandomSequencesTest {
   private static final String PROPERTY = "kafka-k3s.sequences";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written.
  */
 @Tag("slow")
+@Tag("long")
 class KilledWriterTest {
   private static final int KILLS = 50;
   private static final int VARIANTS = 4;

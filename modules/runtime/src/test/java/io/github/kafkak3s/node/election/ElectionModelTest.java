@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * For a longer search, set {@code -Dkafka-k3s.model.runs}.
  */
 @Tag("slow")
+@Tag("long")
 class ElectionModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 

@@ -55,6 +55,7 @@ class StartModelTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void keepsPromisesInEveryCombination() throws IOException {
     Random random = new Random(1);
     int holds = 0;
@@ -88,6 +89,7 @@ class StartModelTest {
    */
   @ParameterizedTest
   @Tag("slow")
+  @Tag("long")
   @EnumSource(names = {"NO_AUTOMATIC_RECOVERY", "SLOW_LOADING", "TWO_REPLICAS"})
   void waitingForEveryLongerLogWouldHoldIntactClusters(Feature obstacle) throws IOException {
     Set<Feature> damaged = Set.of(ELIGIBLE_REPLICAS, obstacle, DAMAGED_SEGMENT);
@@ -138,6 +140,7 @@ class StartModelTest {
 
   @ParameterizedTest
   @Tag("slow")
+  @Tag("long")
   @MethodSource("bugsOfDefaults13")
   void findsBugOnlyInEarlierRule(Set<Feature> features, Promise broken) throws IOException {
     assertTrue(findViolations(features, new Defaults13Guard()).containsKey(broken));
@@ -146,6 +149,7 @@ class StartModelTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void findsNoBugInEarlierRuleWithoutThoseFeatures() throws IOException {
     assertEquals(
         Map.of(), findViolations(Set.of(DAMAGED_SEGMENT, NEW_DISK), new Defaults13Guard()));

@@ -76,6 +76,7 @@ class RetentionDecisionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "cleanup.policy=compact retention.bytes=9"})
   @Tag("slow")
+  @Tag("long")
   void keepsWhatEitherSideKeepsAndEndsEachHoldInOneStep(String changedDefaults) {
     BrokerDefaults defaults = BrokerDefaults.uniform(with(DEFAULTS, changedDefaults));
     for (Map<String, String> live : CONFIGS) {
@@ -135,6 +136,7 @@ class RetentionDecisionsTest {
   @ValueSource(
       strings = {"retention.ms=2 retention.bytes=9", "retention.ms=-1", "cleanup.policy=compact"})
   @Tag("slow")
+  @Tag("long")
   void deletesNothingOnBrokerThatStillHasOtherDefaults(String oldDefaults) {
     Map<String, String> running = with(DEFAULTS, oldDefaults);
     BrokerDefaults defaults = new BrokerDefaults(

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code kafka-k3s.retention.events} sets the length.
  */
 @Tag("slow")
+@Tag("long")
 class RetentionSequencesTest {
   private record Visit(RetentionModel model, String history) {}
 
