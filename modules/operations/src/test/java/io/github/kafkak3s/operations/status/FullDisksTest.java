@@ -68,6 +68,23 @@ class FullDisksTest {
     assertFalse(help.contains("last resort"), help);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      most of the larger topic     | ''                                 | 840M   | 768M  | debug
+      of two compacted topics      | cleanup.policy=compact             | 840M   | 768M  | debug
+      of two permanent topics      | retention.ms=-1,retention.bytes=-1 | 840M   | 768M  | debug
+      a tenth of the larger topic  | ''                                 | 20000M | 2000M | big
+      the same share of each topic | ''                                 | 1000M  | 512M  | debug
+      """)
+  void deletesSmallestShareAmongTopicsWithEqualRetention(
+      String name, String config, String size, String freed, String trimmed) throws Exception {
+    String big = "space.topicBytes.big=%s space.frees.big.8M=%s".formatted(size, freed);
+
+    String help = help(FULL + DEBUG + big, Map.of("debug", config, "big", config));
+
+    assertEquals(List.of("the oldest records of " + trimmed), deletions(help), name);
+  }
+
   @Test
   void sparesLargestTopicIfItCannotHelpEveryDisk() throws Exception {
     String help = firstProblem(
@@ -144,6 +161,30 @@ class FullDisksTest {
         "the disk of kafka-1",
         "is nearly full too",
         "without kafka-0");
+    assertFalse(messages.contains("running again"), messages);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      another broker is down       | kafka-2 | space.free=9000M            | true
+      only the full broker is down | kafka-0 | space.free=9000M            | false
+      a second disk is full        | kafka-2 | space.neededBytes=1M        | false
+      a second disk is nearly full | kafka-2 | space.topicBytes.debug=500M | false
+      """)
+  void advisesStartingStoppedBrokerIfThatCanResumeWrites(
+      String name, String stopped, String secondDisk, boolean isAdvised) throws Exception {
+    String messages = statusMessages(toBytes("""
+        state: full
+        at: [%s]
+        kafka: {state: {running: {startedAt: "2026-12-20T18:40:00Z"}}}
+        usage: {kafka-0: '%s', kafka-1: 'space.rejecting=1 %s'}
+        """.formatted(stopped, FULL + DEBUG, secondDisk)));
+
+    assertContainsAll(messages, "Kafka rejects writes");
+    assertEquals(
+        isAdvised ? List.of("kafka-2") : List.of(),
+        matches("try to get (.*) running again", messages),
+        name);
   }
 
   @ParameterizedTest
@@ -334,8 +375,12 @@ class FullDisksTest {
   }
 
   private static List<String> deletions(String help) {
-    return Pattern.compile("permanently delete ([a-z ]+)")
-        .matcher(help)
+    return matches("permanently delete ([a-z ]+)", help);
+  }
+
+  private static List<String> matches(String regex, String text) {
+    return Pattern.compile(regex)
+        .matcher(text)
         .results()
         .map(match -> match.group(1))
         .toList();

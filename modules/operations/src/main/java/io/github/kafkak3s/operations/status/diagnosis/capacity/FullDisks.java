@@ -46,7 +46,12 @@ public record FullDisks(StatusContext context) {
         .withEvidence(context.kafkaPods(pod -> spaceOf(pod).isNearlyFull()).stream()
             .map(this::describeNearlyFullDisk))
         .withEvidence(explainSingleDisk(full))
-        .withHelp(adviseOnSnapshots(full), adviseRoom(full), SWITCH, DETAILS)
+        .withHelp(
+            adviseOnSnapshots(full),
+            adviseOnStoppedBrokers(full),
+            adviseRoom(full),
+            SWITCH,
+            DETAILS)
         .withRule("KK6002"));
   }
 
@@ -81,6 +86,21 @@ public record FullDisks(StatusContext context) {
     }
     return "first look for btrfs or ZFS snapshots on " + nodesOf(pods)
         + ". Deleting records frees no space while a snapshot contains them";
+  }
+
+  /** The brokers resume writes once the cluster can spare the only broker with a full disk. */
+  private String adviseOnStoppedBrokers(List<PodState> full) {
+    boolean hasRoomElsewhere = full.size() == 1
+        && context.kafkaPods(pod -> spaceOf(pod).isNearlyFull()).isEmpty();
+    List<String> stopped = context.podNames(pod ->
+        !pod.isServing() && !full.contains(pod) && context.committed().isBrokerPod(pod.name()));
+    if (!hasRoomElsewhere || stopped.isEmpty() || context.committed().brokers().size() < 3) {
+      return "";
+    }
+    String fullBroker = full.get(0).name();
+    return ("before you delete records, try to get %s running again. If each partition of %s then has two"
+            + " other in-sync replicas, writes can resume. Only %2$s fails when its disk has no space left")
+        .formatted(NameLists.joinNames(stopped), fullBroker);
   }
 
   private static String nodesOf(List<PodState> pods) {

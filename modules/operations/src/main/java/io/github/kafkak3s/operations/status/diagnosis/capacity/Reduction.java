@@ -86,4 +86,12 @@ record Reduction(LiveRetention live, RetentionLimit limit, long amount) {
   long mostFreedOn(List<SpaceReport> disks) {
     return disks.stream().mapToLong(this::freedOn).max().orElseThrow();
   }
+
+  /** Returns the largest share of the topic that is deleted on any of the disks, from 0 to 1. */
+  double deletedShareOn(List<SpaceReport> disks) {
+    return disks.stream()
+        .mapToDouble(disk -> (double) freedOn(disk) / Math.max(1, disk.bytesOf(topic())))
+        .max()
+        .orElseThrow();
+  }
 }

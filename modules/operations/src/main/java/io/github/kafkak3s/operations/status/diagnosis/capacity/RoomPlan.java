@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 final class RoomPlan {
   private final List<SpaceReport> disks;
 
-  /** The reductions to choose from, mildest first. */
+  /**
+   * The reductions to choose from, mildest first. The deleted share of a topic counts before the
+   * deleted bytes, so that a small topic does not lose most of its records to spare a huge topic.
+   */
   private final List<Reduction> candidates;
 
   /** The reductions that Kafka will apply at its next check of the retention. */
@@ -41,7 +44,8 @@ final class RoomPlan {
         .filter(each -> !each.isInEffect())
         .sorted(Comparator.comparing(Reduction::harm)
             .thenComparing(each -> each.live().settings().amount(RetentionLimit.TIME))
-            .thenComparing(each -> each.emptiesTopic() ? each.mostFreedOn(disks) : 0))
+            .thenComparingDouble(each -> each.deletedShareOn(disks))
+            .thenComparingLong(each -> each.mostFreedOn(disks)))
         .toList();
   }
 
