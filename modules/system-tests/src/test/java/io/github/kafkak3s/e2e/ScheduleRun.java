@@ -64,11 +64,19 @@ final class ScheduleRun {
     }
     workload.delete();
     new LoadPod(site, directory).delete();
+    if (hasStep(Action.LOAD) || hasStep(Action.START_LOAD)) {
+      // The loaded records would change the disk usage and the advice in the next schedule.
+      site.retire();
+    }
+  }
+
+  private boolean hasStep(Action action) {
+    return schedule.steps().stream().anyMatch(step -> step.verb() == action);
   }
 
   /** Runs the steps, up to the first verification that finds a violation. */
   private void runSteps() throws IOException {
-    if (schedule.steps().stream().anyMatch(step -> step.verb() == Action.CRICTL_CHECK)) {
+    if (hasStep(Action.CRICTL_CHECK)) {
       site.lab().run("addon crictl");
     }
     site.lab().setServerCount(1);
@@ -109,12 +117,13 @@ final class ScheduleRun {
     Files.write(
         directory.resolve("violations.txt"),
         violations.stream().map(each -> each.describe(result)).toList());
-    String summary = "Schedule %s: %s s, %s acknowledged records, %s violations\n%s"
+    String summary = "Schedule %s: %s s, %s acknowledged records, %s violations%s\n%s"
         .formatted(
             schedule.name(),
             (result.end() - result.start()) / 1000,
             result.all(Acknowledged.class).size(),
             violations.size(),
+            failedStep.isPresent() ? ", and a step failed" : "",
             timeline.describePauses());
     Files.writeString(directory.resolve("summary.txt"), summary);
     System.out.print(summary);
