@@ -56,7 +56,7 @@ class CiScriptTest {
 
     String output = run(4);
 
-    assertContains("broken check\nThe background job \"checks\" has failed", output);
+    assertContains("broken check\n.ci/checks has failed", output);
     assertFalse(output.contains("=== end-to-end"), output);
   }
 
