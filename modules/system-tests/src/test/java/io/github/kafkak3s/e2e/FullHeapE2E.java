@@ -67,8 +67,23 @@ class FullHeapE2E {
       // A fifth of the heap holds 206,000 ids.
       assertTrue(Collections.max(producerIds) < 225_000, producerIds::toString);
       testCluster.awaitStatus("Kafka forgets the idle producers of topic faulty early");
+      double expiration = gauge("kafka_node_producer_id_expiration_seconds");
+      // The agent halves Kafka's default of a day, down to a minute.
+      assertTrue(expiration >= 60 && expiration <= 43_200, expiration + " s");
       faulty.delete();
     });
+  }
+
+  private static double gauge(String name) {
+    String metrics = testCluster
+        .namespace()
+        .exec("kafka-0", "kafka", "wget -q -O - http://127.0.0.1:9309/metrics");
+    return metrics
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(name + " is missing from " + metrics));
   }
 
   @Test
