@@ -24,27 +24,33 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.Tag;
 
-/** Compacts on a volume of 1Gi, which has the slowest log cleaner and the shortest delete delay. */
+/** Compacts on small volumes, which have the slowest log cleaner and the smallest reserve. */
 @Requires({Requirement.LINUX, Requirement.TMPFS})
 @Tag("all-releases")
 class CompactionAllReleasesTest {
   private static final TopicPartition TABLE = new TopicPartition("table", 0);
-  private static final int RECORDS_PER_SEGMENT = 64 * PacedWriter.RECORDS_PER_MEBIBYTE;
 
+  /** Uses the smallest disk that {@code status} advises, with the segment size that it advises. */
   @Reproduces({})
   void brokerSurvivesCompactionOnFullDisk(String release) throws Exception {
-    try (GuardedBroker broker = start(release)) {
+    try (GuardedBroker broker = start(release, 6 * 1024, 1400)) {
       broker.createTopic(
           TABLE.topic(),
           1,
-          Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01"));
+          Map.of(
+              "cleanup.policy",
+              "compact",
+              "min.cleanable.dirty.ratio",
+              "0.01",
+              "segment.bytes",
+              Integer.toString(128 << 20)));
       try (PacedWriter writer = new PacedWriter(broker, TABLE.topic(), Integer.MAX_VALUE)) {
         // Writes resume whenever a copy is deleted, so the second rejection is the lasting one.
         for (int round = 0; round < 2; round++) {
           ExecutionException rejection =
               assertThrows(ExecutionException.class, () -> writer.write(1024, 20));
           assertInstanceOf(RetriableException.class, rejection.getCause());
-          awaitCleaned(broker, writer.written() - RECORDS_PER_SEGMENT);
+          awaitCleaned(broker, writer.written() - 128 * PacedWriter.RECORDS_PER_MEBIBYTE);
         }
       }
 
@@ -53,11 +59,14 @@ class CompactionAllReleasesTest {
     }
   }
 
-  /** The updates are larger than the disk's room, so a cleaner that fell behind would stop them. */
+  /**
+   * The updates are larger than the disk's room, so a cleaner that fell behind would stop them. A
+   * volume of 1Gi has the shortest delete delay.
+   */
   @Reproduces({})
   void cleanerKeepsUpAndStalledConsumerContinues(String release) throws Exception {
-    int keys = RECORDS_PER_SEGMENT;
-    try (GuardedBroker broker = start(release);
+    int keys = 64 * PacedWriter.RECORDS_PER_MEBIBYTE;
+    try (GuardedBroker broker = start(release, 1024, 600);
         KafkaConsumer<String, String> consumer = broker.consumer(Map.of(
             "max.partition.fetch.bytes",
             20 << 20,
@@ -85,8 +94,8 @@ class CompactionAllReleasesTest {
     }
   }
 
-  private static GuardedBroker start(String release) throws Exception {
-    return GuardedBroker.start(release, GuardedBroker.Access.WITHOUT_ACLS, 1024, 600);
+  private static GuardedBroker start(String release, int diskMib, int freeMib) throws Exception {
+    return GuardedBroker.start(release, GuardedBroker.Access.WITHOUT_ACLS, diskMib, freeMib);
   }
 
   private static void readUntil(

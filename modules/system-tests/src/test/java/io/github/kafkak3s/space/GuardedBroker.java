@@ -37,7 +37,7 @@ public final class GuardedBroker implements AutoCloseable {
       metadata: {name: kafka, namespace: kafka}
       spec:
         version: %s
-        nodePools: {kafka: {replicas: 1, storage: {size: 1Gi}}}
+        nodePools: {kafka: {replicas: 1, storage: {size: %sMi}}}
         config:
           log.retention.check.interval.ms: 1000
           log.initial.task.delay.ms: 0
@@ -64,11 +64,11 @@ public final class GuardedBroker implements AutoCloseable {
     return start(release, access, DISK_MEBIBYTES, 80);
   }
 
-  /** Starts a broker that has the config for a volume of 1Gi. */
+  /** Starts a broker that has the config for a volume of the disk's size, but at least 1Gi. */
   public static GuardedBroker start(String release, Access access, int diskMib, int freeMib)
       throws Exception {
-    GuardedBroker broker =
-        new GuardedBroker(GeneratedCluster.of(release, KAFKA_YAML.formatted(release)));
+    String kafkaYaml = KAFKA_YAML.formatted(release, Math.max(1024, diskMib));
+    GuardedBroker broker = new GuardedBroker(GeneratedCluster.of(release, kafkaYaml));
     try {
       broker.disk.mount(broker.volume(), diskMib);
       broker.boot(access);

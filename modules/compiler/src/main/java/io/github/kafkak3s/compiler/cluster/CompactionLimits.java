@@ -9,7 +9,8 @@ import java.util.Map;
  * Limits the disk space that compaction needs. The log cleaner copies segments, and each original
  * stays for the delete delay. Its rate counts reads and writes, so it needs room for one segment
  * plus half of the rate times the delay. That second part is kept to half of the
- * {@linkplain DiskReserve#margin margin}.
+ * {@linkplain DiskReserve#margin margin}. No setting limits the copies between two checks of the
+ * rate, which can fill a small disk (docs/sizing.md).
  */
 final class CompactionLimits {
   /** The delay lets reads of a replaced segment finish, so only small volumes get a shorter one. */

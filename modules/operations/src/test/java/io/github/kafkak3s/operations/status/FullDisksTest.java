@@ -219,15 +219,40 @@ class FullDisksTest {
   void reportsSegmentsThatCompactionCannotCopyWithinReserve(
       String policy, String segment, String size, String free, boolean isReported)
       throws Exception {
-    String messages = statusMessages(toBytes("""
-        state: large-segments
-        inspect:
-          quorum: {leader: 0, voters: [0, 1, 2]}
-          topics: [{name: prices, partitions: [], config: {cleanup.policy: %s, segment.bytes: '%s'}}]
-          logDirs: [{broker: 1, disks: [{replicas: {prices-0: %s}, usableBytes: %s, totalBytes: 10240M}]}]
-        """.formatted(policy, segment, size, free)));
+    String messages = compactionMessages(policy, segment, "prices-0: " + size, free, "10240M");
 
     assertEquals(isReported, messages.contains("Compacting topic prices"), messages);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      compact        | prices-0: 500M               | 120M | 1024M | true
+      compact,delete | prices-0: 500M               | 120M | 1024M | true
+      compact        | prices-0: 30M, prices-1: 30M | 120M | 1024M | true
+      compact        | prices-0: 30M                | 120M | 1024M | false
+      compact        | prices-0: 500M               | 400M | 1024M | false
+      delete         | prices-0: 500M               | 120M | 1024M | false
+      compact        | prices-0: 3000M              | 700M | 6000M | false
+      """)
+  void reportsDiskThatIsTooSmallForCompactionEvenWithSmallSegments(
+      String policy, String replicas, String free, String total, boolean isReported)
+      throws Exception {
+    String messages = compactionMessages(policy, "2M", replicas, free, total);
+
+    assertEquals(isReported, messages.contains("Compacting topic prices"), messages);
+    assertEquals(isReported, messages.contains("a disk of at least 6Gi"), messages);
+    assertFalse(messages.contains("lower the topic's segment.bytes"), messages);
+  }
+
+  private static String compactionMessages(
+      String policy, String segment, String replicas, String free, String total) throws Exception {
+    return statusMessages(toBytes("""
+        state: compaction
+        inspect:
+          quorum: {leader: 0, voters: [0, 1, 2]}
+          topics: [{name: prices, partitions: [], config: {cleanup.policy: '%s', segment.bytes: '%s'}}]
+          logDirs: [{broker: 1, disks: [{replicas: {%s}, usableBytes: %s, totalBytes: %s}]}]
+        """.formatted(policy, segment, replicas, free, total)));
   }
 
   @ParameterizedTest

@@ -44,9 +44,16 @@ class RoomAdviceAllReleasesTest {
 
   @Reproduces({})
   void freesCompactedTopic(String release) throws Exception {
+    // The lag keeps the log cleaner idle, because this disk is too small for its copies.
     fillAndFollowAdvice(
         release,
-        Map.of("segment.bytes", SMALL_SEGMENTS, "cleanup.policy", "compact"),
+        Map.of(
+            "segment.bytes",
+            SMALL_SEGMENTS,
+            "cleanup.policy",
+            "compact",
+            "min.compaction.lag.ms",
+            "3600000"),
         "the latest value of each key");
   }
 

@@ -14,11 +14,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reports compacted topics whose segments are too large for a disk's reserve. The log cleaner
- * copies one whole segment at a time, also while writes are rejected.
+ * Reports compacted topics whose copies may not fit into a disk's reserve. The log cleaner copies
+ * whole segments, also while writes are rejected.
  */
 record CompactionRoom(StatusContext context) {
   private static final String SETTING = "segment.bytes";
+
+  /** Kafka checks the cleaner's rate every 0.3 s. A fast machine can copy this much in between. */
+  private static final long BURST_BYTES = 256L << 20;
+
+  private static final String FREE_SPACE =
+      "free space or enlarge the disk now, because rejecting writes does not stop compaction";
 
   List<Problem> findProblems() {
     Map<String, Problem> byTopic = new TreeMap<>();
@@ -30,16 +36,30 @@ record CompactionRoom(StatusContext context) {
       if (disk.isEmpty()) {
         continue;
       }
-      // Replaced segments can take the other half of the margin.
-      long room = new DiskReserve(disk.get().total()).margin() / 2;
+      long margin = new DiskReserve(disk.get().total()).margin();
       logDirs.replicaSizesByTopic(broker).forEach((topic, sizes) -> {
-        long copy = Math.min(Collections.max(sizes), segmentBytes(topic));
-        if (copy > room && LiveRetention.of(context, topic).settings().isCompacted()) {
-          byTopic.putIfAbsent(topic, describe(topic, copy, room));
+        if (LiveRetention.of(context, topic).settings().isCompacted()) {
+          check(topic, sizes, margin).ifPresent(problem -> byTopic.putIfAbsent(topic, problem));
         }
       });
     }
     return List.copyOf(byTopic.values());
+  }
+
+  private Optional<Problem> check(String topic, List<Long> replicaSizes, long margin) {
+    long burst =
+        Math.min(BURST_BYTES, replicaSizes.stream().mapToLong(Long::longValue).sum());
+    if (burst > margin) {
+      return Optional.of(warnAbout(topic)
+          .withEvidence(
+              "the log cleaner can copy %s before Kafka slows it down, but the reserve allows for %s"
+                  .formatted(Sizes.format(burst), Sizes.format(margin)))
+          .withHelp(FREE_SPACE, "give brokers with compacted topics a disk of at least 6Gi"));
+    }
+    // Replaced segments can take the other half of the margin.
+    long room = margin / 2;
+    long copy = Math.min(Collections.max(replicaSizes), segmentBytes(topic));
+    return copy > room ? Optional.of(describeLargeSegment(topic, copy, room)) : Optional.empty();
   }
 
   private long segmentBytes(String topic) {
@@ -49,13 +69,17 @@ record CompactionRoom(StatusContext context) {
         .orElse(0L);
   }
 
-  private static Problem describe(String topic, long copyBytes, long roomBytes) {
+  private static Problem warnAbout(String topic) {
     return Problem.warning(
-            "Compacting topic " + topic + " can use up the reserve of an almost full disk")
+        "Compacting topic " + topic + " can use up the reserve of an almost full disk");
+  }
+
+  private static Problem describeLargeSegment(String topic, long copyBytes, long roomBytes) {
+    return warnAbout(topic)
         .withEvidence("the copy of one segment needs up to %s, but the reserve allows for %s"
             .formatted(Sizes.format(copyBytes), Sizes.format(roomBytes)))
         .withHelp(
-            "free space or enlarge the disk now, because rejecting writes does not stop compaction",
+            FREE_SPACE,
             "also lower the topic's " + SETTING + " to " + Long.highestOneBit(roomBytes)
                 + ". That applies only to new segments, and a batch must still fit into a segment");
   }
