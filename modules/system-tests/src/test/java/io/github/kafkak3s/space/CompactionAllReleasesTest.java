@@ -33,7 +33,7 @@ class CompactionAllReleasesTest {
   /** Uses the smallest disk that {@code status} advises, with the segment size that it advises. */
   @Reproduces({})
   void brokerSurvivesCompactionOnFullDisk(String release) throws Exception {
-    try (GuardedBroker broker = start(release, 6 * 1024, 1400)) {
+    try (GuardedBroker broker = start(release, 8 * 1024, 1600)) {
       broker.createTopic(
           TABLE.topic(),
           1,

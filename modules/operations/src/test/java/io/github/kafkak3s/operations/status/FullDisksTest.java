@@ -232,7 +232,8 @@ class FullDisksTest {
       compact        | prices-0: 30M                | 120M | 1024M | false
       compact        | prices-0: 500M               | 400M | 1024M | false
       delete         | prices-0: 500M               | 120M | 1024M | false
-      compact        | prices-0: 3000M              | 700M | 6000M | false
+      compact        | prices-0: 3000M              | 700M | 6000M | true
+      compact        | prices-0: 3000M              | 900M | 8000M | false
       """)
   void reportsDiskThatIsTooSmallForCompactionEvenWithSmallSegments(
       String policy, String replicas, String free, String total, boolean isReported)
@@ -240,7 +241,7 @@ class FullDisksTest {
     String messages = compactionMessages(policy, "2M", replicas, free, total);
 
     assertEquals(isReported, messages.contains("Compacting topic prices"), messages);
-    assertEquals(isReported, messages.contains("a disk of at least 6Gi"), messages);
+    assertEquals(isReported, messages.contains("a disk of at least 8Gi"), messages);
     assertFalse(messages.contains("lower the topic's segment.bytes"), messages);
   }
 

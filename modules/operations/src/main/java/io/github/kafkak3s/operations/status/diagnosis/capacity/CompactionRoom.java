@@ -21,7 +21,7 @@ record CompactionRoom(StatusContext context) {
   private static final String SETTING = "segment.bytes";
 
   /** Kafka checks the cleaner's rate every 0.3 s. A fast machine can copy this much in between. */
-  private static final long BURST_BYTES = 256L << 20;
+  private static final long BURST_BYTES = 384L << 20;
 
   private static final String FREE_SPACE =
       "free space or enlarge the disk now, because rejecting writes does not stop compaction";
@@ -54,7 +54,7 @@ record CompactionRoom(StatusContext context) {
           .withEvidence(
               "the log cleaner can copy %s before Kafka slows it down, but the reserve allows for %s"
                   .formatted(Sizes.format(burst), Sizes.format(margin)))
-          .withHelp(FREE_SPACE, "give brokers with compacted topics a disk of at least 6Gi"));
+          .withHelp(FREE_SPACE, "give brokers with compacted topics a disk of at least 8Gi"));
     }
     // Replaced segments can take the other half of the margin.
     long room = margin / 2;
