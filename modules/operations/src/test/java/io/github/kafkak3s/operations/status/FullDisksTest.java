@@ -70,11 +70,11 @@ class FullDisksTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
-      most of the larger topic     | ''                                 | 840M   | 768M  | debug
-      of two compacted topics      | cleanup.policy=compact             | 840M   | 768M  | debug
-      of two permanent topics      | retention.ms=-1,retention.bytes=-1 | 840M   | 768M  | debug
-      a tenth of the larger topic  | ''                                 | 20000M | 2000M | big
-      the same share of each topic | ''                                 | 1000M  | 512M  | debug
+      big would lose most records  | ''                                 | 840M   | 768M  | debug
+      both topics are compacted    | cleanup.policy=compact             | 840M   | 768M  | debug
+      both topics are kept forever | retention.ms=-1,retention.bytes=-1 | 840M   | 768M  | debug
+      big would lose only a tenth  | ''                                 | 20000M | 2000M | big
+      both would lose equal shares | ''                                 | 1000M  | 512M  | debug
       """)
   void deletesSmallestShareAmongTopicsWithEqualRetention(
       String name, String config, String size, String freed, String trimmed) throws Exception {

@@ -40,15 +40,15 @@ public record FullDisks(StatusContext context) {
       return Optional.empty();
     }
     List<PodState> full = context.kafkaPods(pod -> spaceOf(pod).isFull());
+    List<PodState> nearlyFull = context.kafkaPods(pod -> spaceOf(pod).isNearlyFull());
     return Optional.of(Problem.error("Kafka rejects writes, because its disks are almost full")
         .withPods(PodState.names(rejecting), "will serve only consumers until there is room")
         .withEvidence(full.stream().map(this::describeDisk))
-        .withEvidence(context.kafkaPods(pod -> spaceOf(pod).isNearlyFull()).stream()
-            .map(this::describeNearlyFullDisk))
+        .withEvidence(nearlyFull.stream().map(this::describeNearlyFullDisk))
         .withEvidence(explainSingleDisk(full))
         .withHelp(
             adviseOnSnapshots(full),
-            adviseOnStoppedBrokers(full),
+            adviseOnStoppedBrokers(full, nearlyFull),
             adviseRoom(full),
             SWITCH,
             DETAILS)
@@ -89,9 +89,8 @@ public record FullDisks(StatusContext context) {
   }
 
   /** The brokers resume writes once the cluster can spare the only broker with a full disk. */
-  private String adviseOnStoppedBrokers(List<PodState> full) {
-    boolean hasRoomElsewhere = full.size() == 1
-        && context.kafkaPods(pod -> spaceOf(pod).isNearlyFull()).isEmpty();
+  private String adviseOnStoppedBrokers(List<PodState> full, List<PodState> nearlyFull) {
+    boolean hasRoomElsewhere = full.size() == 1 && nearlyFull.isEmpty();
     List<String> stopped = context.podNames(pod ->
         !pod.isServing() && !full.contains(pod) && context.committed().isBrokerPod(pod.name()));
     if (!hasRoomElsewhere || stopped.isEmpty() || context.committed().brokers().size() < 3) {
