@@ -82,6 +82,7 @@ record ReleasedBundle(String name, Level level) {
       case "declared-volumes", "dns-outages" -> Level.DNS_OUTAGES;
       case "clock-safe-backups", "partial-failures" -> Level.PARTIAL_FAILURES;
       case "rejected-writes", "space-guard" -> Level.AGENT_HEALTH;
+      case "unmodified-kafka", "with-agent", "without-programs" -> Level.OPTIONAL_AGENT;
       default -> Level.INITIAL;
     };
     return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
