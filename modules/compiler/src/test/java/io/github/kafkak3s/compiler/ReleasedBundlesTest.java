@@ -149,15 +149,14 @@ class ReleasedBundlesTest {
     SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
     String notes = moved.remove(NOTES_FILE);
     ObjectSizes.assertApplicable(moved);
-    assertEquals(
-        countEnvironments(copy),
-        Pattern.compile(
-                VersionSelector.describeChanges(
-                    bundle.level(), next.clusters().values().iterator().next().versions()),
-                Pattern.LITERAL)
-            .matcher(notes)
-            .results()
-            .count());
+    String effects = VersionSelector.describeChanges(
+        bundle.level(), next.clusters().values().iterator().next().versions());
+    // A version can change nothing for a cluster, such as one with the agent.
+    if (!effects.isEmpty()) {
+      assertEquals(
+          countEnvironments(copy),
+          Pattern.compile(effects, Pattern.LITERAL).matcher(notes).results().count());
+    }
     assertEquals(countStatefulSets(moved), countWithDefaultsVersion(moved, reached));
     // The readiness script must be kept, because pods that have not restarted yet still run
     // it.

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/defaults: "15"
+    kafka-k3s/defaults: "16"
 spec:
   serviceName: kafka
   replicas: 3

@@ -18,7 +18,8 @@ public enum Level implements Version {
   DNS_OUTAGES(12),
   PARTIAL_FAILURES(13),
   AGENT_HEALTH(14),
-  OPTIONAL_AGENT(15);
+  OPTIONAL_AGENT(15),
+  UNATTENDED_KAFKA(16);
 
   private final int number;
 

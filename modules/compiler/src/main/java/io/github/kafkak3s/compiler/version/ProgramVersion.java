@@ -43,7 +43,10 @@ public enum ProgramVersion implements Version {
   /** The agent reports its own failures, and pruning can run before the first backup. */
   AGENT_HEALTH,
   /** The provisioner sends its changes in batches, and a backup never causes rejected writes. */
-  BATCHED_CHANGES;
+  BATCHED_CHANGES,
+
+  /** The provisioner gives existing topics the replicas and zones that kafka.yaml declares. */
+  MATCHED_REPLICAS;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];
