@@ -56,6 +56,29 @@ class StrimziRulesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
+      shop-kafka-bootstrap | KAFKA_ACKS | 1 | KK3514 WARNING app.yaml
+      shop-kafka-bootstrap | KAFKA_STREAMS_REPLICATION_FACTOR | 1 | KK3503 WARNING app.yaml
+      shop-kafka-bootstrap | KAFKA_STREAMS_REPLICATION_FACTOR | 4 | KK3006 WARNING app.yaml
+      other-kafka-bootstrap | KAFKA_ACKS | 1 | ''
+      """)
+  void checksClientOfTheBootstrapService(String host, String name, int value, String expected)
+      throws IOException {
+    tree.write("kafka.yaml", kafka(SOUND), POOL);
+    tree.write("app.yaml", """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: app}
+        spec:
+          containers:
+            - name: app
+              image: example.org/app:1.0.0
+              env: [{name: KAFKA_BOOTSTRAP_SERVERS, value: "%s:9092"}, {name: %s, value: "%s"}]
+        """.formatted(host, name, value));
+    assertEquals(expected, tree.findings("KK3.*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
       replicas: 3 | ''
       partitions: 3 | ''
       config: {max.message.bytes: 104857600} | ''

@@ -66,7 +66,8 @@ class ReproducedRulesTest {
       "KK3508", "a proof; other tests check it against Kafka's replica placement",
       "KK5020", "appears only when a certificate expires",
       "KK7026", "a sizing guideline from tools/bench/capacity",
-      "KK3513", "needs two hosts");
+      "KK3513", "needs two hosts",
+      "KK3514", "a setting of clients, not of brokers");
 
   private static Map<String, List<Method>> testsByRule() {
     Map<String, List<Method>> cases = new TreeMap<>();

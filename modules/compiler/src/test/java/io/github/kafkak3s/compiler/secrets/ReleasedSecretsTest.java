@@ -79,6 +79,7 @@ class ReleasedSecretsTest {
     String quarkus =
         SecretManifest.readValue(Files.readString(secret), "quarkus.properties").orElseThrow();
     assertTrue(quarkus.contains("kafka.security.protocol=SSL"), quarkus);
+    assertTrue(quarkus.contains("kafka.acks=all"), quarkus);
   }
 
   private SecretDirectory.Result generateSecrets(String users) throws Exception {

@@ -84,6 +84,8 @@ public record ClientOptions(Map<String, String> javaProperties) {
             ? "spring.kafka.bootstrap-servers"
             : "spring.kafka.properties." + name,
         ENV_REFERENCE.matcher(value).replaceAll("\\${$1}")));
+    // Spring Cloud Stream before 5.0.2 defaults to acks=1.
+    options.putIfAbsent("spring.kafka.properties.acks", "all");
     return PropertiesText.serialize(options);
   }
 
@@ -94,6 +96,8 @@ public record ClientOptions(Map<String, String> javaProperties) {
     // intact.
     javaProperties.forEach(
         (name, value) -> options.put("kafka." + name, value.replace("$", "\\$")));
+    // SmallRye's Kafka connector defaults to acks=1.
+    options.putIfAbsent("kafka.acks", "all");
     return PropertiesText.serialize(options);
   }
 

@@ -150,6 +150,7 @@ class ClientOptionsTest {
     Map<String, String> spring =
         PropertiesText.parse(SCRAM_OPTIONS.toSpringProperties()).toMap();
     assertEquals(SCRAM_OPTIONS.bootstrapServers(), spring.remove("spring.kafka.bootstrap-servers"));
+    assertEquals("all", spring.remove("spring.kafka.properties.acks"));
     Map<String, String> others = new LinkedHashMap<>();
     spring.forEach(
         (name, value) -> others.put(name.substring("spring.kafka.properties.".length()), value));
@@ -161,6 +162,7 @@ class ClientOptionsTest {
   void quarkusFilePrefixesKeysAndEscapesExpressions() {
     String file = new ClientOptions(Map.of("a", "pa$$ ${env:B}")).toQuarkusProperties();
     assertEquals(
-        Map.of("kafka.a", "pa\\$\\$ \\${env:B}"), PropertiesText.parse(file).toMap());
+        Map.of("kafka.a", "pa\\$\\$ \\${env:B}", "kafka.acks", "all"),
+        PropertiesText.parse(file).toMap());
   }
 }

@@ -13,6 +13,7 @@ import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.TopicReplication;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.clients.ClientFactorCheck;
 import io.github.kafkak3s.lint.rules.replication.CreatedTopic;
 import io.github.kafkak3s.lint.rules.replication.ReplicaCounts;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -65,6 +66,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
               .consequence(TopicReplication.TOO_FEW_BROKERS_CONSEQUENCE)
               .help(created.remedy().help()));
     }
+    ClientFactorCheck.reportTooFewBrokers(reporter);
     ClusterRule.super.check(bundle, reporter);
   }
 

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.replication;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.clients.ClientFactorCheck;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -33,6 +34,7 @@ public final class SingleReplica implements BrokerSettingsRule {
               .consequence(CONSEQUENCE)
               .help(created.remedy().help()));
     }
+    ClientFactorCheck.reportSingleReplicas(reporter);
     BrokerSettingsRule.super.check(bundle, reporter);
   }
 

@@ -3,21 +3,15 @@ package io.github.kafkak3s.lint.rules.security;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Acl;
-import io.github.kafkak3s.core.kubernetes.Names;
 import io.github.kafkak3s.lint.Reporter;
-import io.github.kafkak3s.lint.rules.references.BrokerAddress;
+import io.github.kafkak3s.lint.rules.clients.ApplicationSetting;
+import io.github.kafkak3s.lint.rules.clients.ClusterClient;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
-import io.github.kafkak3s.manifests.objects.Container;
-import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
-import io.github.kafkak3s.manifests.start.ConfigObjectCache;
-import io.github.kafkak3s.manifests.start.PodStartupTracer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Reports applications whose settings contradict the cluster: a group, topic or transactional id
@@ -101,53 +94,16 @@ record ApplicationAccessCheck(ManifestModel bundle, KafkaCluster cluster, Report
   }
 
   void check() {
-    String name = clusterLabel(cluster.workloads().get(0).podLabels());
-    StateFile state = StateFile.of(bundle.set().ofKind("ConfigMap").stream()
-        .filter(map -> !name.isEmpty() && clusterLabel(map.labels()).equals(name))
-        .toList());
-    Map<String, Set<Acl>> acls = state.acls();
-    PodStartupTracer tracer = new PodStartupTracer(new ConfigObjectCache(bundle.set()));
-    for (Workload client : bundle.workloads()) {
-      if (!bundle.nodesOf(client).isEmpty()) {
-        continue;
-      }
-      Optional<String> user = findUser(client, name, state);
-      if (user.isPresent() || connectsToCluster(client)) {
-        for (Container container : client.containers()) {
-          ApplicationSetting.readAll(tracer, client, container).forEach((key, setting) -> {
-            user.ifPresent(each ->
-                checkPermission(client, each, acls.getOrDefault(each, Set.of()), key, setting));
-            checkProtocol(client, key, setting);
-          });
-        }
-      }
+    Map<String, Set<Acl>> acls = ClusterClient.stateOf(bundle, cluster).acls();
+    for (ClusterClient client : ClusterClient.findAll(bundle, cluster)) {
+      client.settings().forEach((key, setting) -> {
+        client
+            .user()
+            .ifPresent(user -> checkPermission(
+                client.workload(), user, acls.getOrDefault(user, Set.of()), key, setting));
+        checkProtocol(client.workload(), key, setting);
+      });
     }
-  }
-
-  private static String clusterLabel(Map<String, String> labels) {
-    return labels.getOrDefault(KafkaCluster.CLUSTER_NAME_LABEL, "");
-  }
-
-  /** Returns the declared user whose Secret a workload uses, unless it uses several. */
-  private static Optional<String> findUser(Workload client, String clusterName, StateFile state) {
-    Set<String> secrets = ObjectReference.findAllIn(client).stream()
-        .filter(reference -> reference.kind().equals("Secret"))
-        .map(ObjectReference::name)
-        .collect(Collectors.toSet());
-    List<String> users = state.lines(StateLine.Kind.USER).stream()
-        .filter(line -> !line.isAbsent())
-        .map(StateLine::name)
-        .filter(user -> secrets.contains(Names.userSecretName(clusterName, user)))
-        .toList();
-    return users.size() == 1 ? Optional.of(users.get(0)) : Optional.empty();
-  }
-
-  private boolean connectsToCluster(Workload client) {
-    List<BrokerAddress> servers = BrokerAddress.findBootstrapServers(bundle, client);
-    return !servers.isEmpty()
-        && servers.stream()
-            .map(address -> bundle.dns().resolve(address.host(), client))
-            .allMatch(host -> cluster.workloads().stream().anyMatch(host::refersTo));
   }
 
   private void checkPermission(

@@ -1,4 +1,4 @@
-package io.github.kafkak3s.lint.rules.security;
+package io.github.kafkak3s.lint.rules.clients;
 
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -22,20 +22,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A setting of a Spring Boot or Quarkus application that appears literally in the manifests.
+ * A setting of a Kafka client, such as a Spring Boot or Quarkus application, that appears literally
+ * in the manifests.
  *
  * @param name the name as written, such as {@code SPRING_KAFKA_CONSUMER_GROUP_ID}
  * @param value the value, or an empty string if it is only known at run time
+ * @param isInFile whether a mounted file has the setting, rather than a variable or an argument
  */
-record ApplicationSetting(String name, String value, SourceLocation location) {
+public record ApplicationSetting(
+    String name, String value, SourceLocation location, boolean isInFile) {
   private static final Pattern SEPARATORS = Pattern.compile("[^a-z0-9]+");
-  private static final Pattern CONFIG_FILE = Pattern.compile("application\\.(?:properties|ya?ml)");
+  private static final Pattern CONFIG_FILE = Pattern.compile(
+      "application\\.(?:properties|ya?ml)|(?:connect|worker|schema-registry)[\\w-]*\\.properties");
   private static final Pattern ARGUMENT = Pattern.compile("(?:--|-D)([\\w.-]+)=(.*)");
 
   /**
    * Returns the settings of a container by their normalized names, such as
    * {@code spring.kafka.consumer.group.id}. As in both frameworks, arguments override environment
-   * variables, which override the file {@code application.properties} or {@code application.yaml}.
+   * variables, which override files such as {@code application.properties}.
    */
   static Map<String, ApplicationSetting> readAll(
       PodStartupTracer tracer, Workload workload, Container container) {
@@ -51,26 +55,47 @@ record ApplicationSetting(String name, String value, SourceLocation location) {
     }
     for (EnvVariable variable : traced.launch().environment().all()) {
       all.add(new ApplicationSetting(
-          variable.name(), variable.value().orElse(""), variable.valueLocation()));
+          variable.name(), variable.value().orElse(""), variable.valueLocation(), false));
     }
     for (YamlScalar word : container.commandLine()) {
       Matcher argument = ARGUMENT.matcher(word.text());
       if (argument.matches()) {
-        all.add(new ApplicationSetting(argument.group(1), argument.group(2), word.location()));
+        all.add(
+            new ApplicationSetting(argument.group(1), argument.group(2), word.location(), false));
       }
     }
     Map<String, ApplicationSetting> byName = new LinkedHashMap<>();
     for (ApplicationSetting setting : all) {
-      byName.put(
-          SEPARATORS.matcher(setting.name.toLowerCase(Locale.ROOT)).replaceAll("."), setting);
+      // Spring also accepts the key of a map in brackets, as in properties[acks].
+      String name = setting.name.toLowerCase(Locale.ROOT).replace("]", "");
+      byName.put(SEPARATORS.matcher(name).replaceAll("."), setting);
     }
+    applyQuarkusProfile(byName);
     return byName;
+  }
+
+  /**
+   * Lets the settings of the active profile, such as {@code %prod.kafka.acks}, replace the plain
+   * settings. A profile in a file does not override a variable or an argument.
+   */
+  private static void applyQuarkusProfile(Map<String, ApplicationSetting> byName) {
+    ApplicationSetting profile = byName.get("quarkus.profile");
+    String prefix = "." + (profile == null ? "prod" : profile.value) + ".";
+    for (String key : List.copyOf(byName.keySet())) {
+      if (key.startsWith(prefix)) {
+        byName.merge(
+            key.substring(prefix.length()),
+            byName.remove(key),
+            (plain, ofProfile) -> ofProfile.isInFile && !plain.isInFile ? plain : ofProfile);
+      }
+    }
   }
 
   private static void addFile(ConfigFile file, List<ApplicationSetting> result) {
     if (file.path().endsWith(".properties")) {
       for (ConfigFile.Entry entry : ConfigFile.Properties.of(file.text()).entries()) {
-        result.add(new ApplicationSetting(entry.name(), entry.value().strip(), entry.location()));
+        result.add(
+            new ApplicationSetting(entry.name(), entry.value().strip(), entry.location(), true));
       }
       return;
     }
@@ -87,11 +112,12 @@ record ApplicationSetting(String name, String value, SourceLocation location) {
         .forEach(value -> result.add(new ApplicationSetting(
             String.join(".", JsonPointer.tokens(value.pointer())),
             value.text(),
-            file.text().locationOfLine(value.line()))));
+            file.text().locationOfLine(value.line()),
+            true)));
   }
 
   /** Returns the comma-separated items, or an empty list if the value has a placeholder. */
-  List<String> literalItems() {
+  public List<String> literalItems() {
     return value.matches("[\\w., -]+") ? List.of(value.strip().split(" *, *")) : List.of();
   }
 }
