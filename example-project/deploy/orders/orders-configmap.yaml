@@ -36,7 +36,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
+    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -81,7 +81,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
+    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -126,7 +126,7 @@ data:
     listener.name.client_tls.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.client_tls.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.controller_tls.ssl.client.auth=required
-    authorizer.class.name=io.github.kafkak3s.node.SpaceGuardWithAcls
+    authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
     super.users=User:CN=orders
     log.dirs=/var/lib/kafka/data/kraft
     initial.broker.registration.timeout.ms=600000
@@ -168,15 +168,6 @@ data:
           name: STDOUT
           PatternLayout:
             pattern: "[%d] %p %m (%c)%n"
-          Filters:
-            RegexFilter:
-              regex: (?s).{0,40}Unexpected error handling request RequestHeader[(]apiKey=PRODUCE,.*
-              onMatch: NEUTRAL
-              onMismatch: ACCEPT
-            BurstFilter:
-              level: ERROR
-              rate: "0.0166"
-              maxBurst: 3
       Loggers:
         Root:
           level: INFO
@@ -184,17 +175,42 @@ data:
             - ref: STDOUT
   format.sh: |
     #!/bin/sh
-    # Formats this node's empty disk, but not one with records of another installation: Kafka would ignore them.
+    # Formats this node's empty disk, but not where that would cost records. Once the cluster has formed
+    # (bootstrap=false), two empty voters of three would elect each other and erase it. Records of another
+    # installation would be ignored.
     set -eu
     config=/etc/kafka-k3s/$POD_NAME.properties
+    policy=/etc/kafka-k3s/format.policy
     volume=/var/lib/kafka/data
     metadata=/var/lib/kafka/data/kraft
+    # After a power cut, the time index of a closed segment can end in zeros, and retention would delete that segment.
+    # Kafka rebuilds both indexes of a segment whose offset index is missing.
+    for logs in "/var/lib/kafka/data/kraft"; do
+      if [ ! -f "$logs/.kafka_cleanshutdown" ]; then
+        closed=
+        for index in "$logs"/*/*.timeindex; do
+          if [ "${closed%/*}" = "${index%/*}" ] && [ -s "$closed" ] && [ -z "$(tail -c 12 "$closed" | tr -d '\000')" ]; then
+            rm -fv "${closed%.timeindex}.index" || true
+          fi
+          closed=$index
+        done
+      fi
+    done
     copy=$*
     # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
     if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] && [ ! -f "$copy/.incomplete" ] &&
       [ -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
       exit 0
     fi
+    # If this disk was used with the agent, keep its holds, and remove the files that would become outdated.
+    if [ -f "$metadata/new-disk" ] || [ -f "$metadata/lost-records" ] || [ -f "$metadata/lineage-conflict" ]; then
+      echo "The agent was holding $POD_NAME back, because its start could erase records." \
+        "Set spec.agent to true again, until the pod is ready." | tee /dev/termination-log
+      exit 1
+    fi
+    for logs in "/var/lib/kafka/data/kraft"; do
+      rm -f "$logs/lineage" "$logs/last-report" "$logs/assignment-before-repair" "$logs"/*/was-in-sync || true
+    done
     if [ ! -f "$metadata/meta.properties" ]; then
       for other in "$volume"/meta.properties "$volume"/*/meta.properties; do
         if [ -f "$other" ]; then
@@ -205,21 +221,12 @@ data:
         fi
       done
     fi
-    # After an outage, Kafka could elect this broker although its disk is empty. The marker prevents that.
-    if [ ! -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
-      mkdir -p "$metadata"
-      : >"$metadata/new-disk"
-      sync "$metadata"
-    fi
-    # Two empty controllers of three would elect each other and erase the cluster. So this one waits until the others
-    # confirm that all disks are new, or that they have all metadata.
-    if [ ! -d "$metadata/__cluster_metadata-0" ] || [ -f "$metadata/may-format" ]; then
-      # A shell in the foreground would not hear that the pod is deleted.
-      trap 'exit 143' TERM
-      CLASSPATH=/etc/kafka-k3s/node.jar KAFKA_HEAP_OPTS=-Xmx64m \
-        KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' \
-        /opt/kafka/bin/kafka-run-class.sh io.github.kafkak3s.node.EmptyDisk "$config" /etc/kafka-k3s/format.policy &
-      wait $!
+    if [ ! -d "$metadata/__cluster_metadata-0" ] && ! grep -qx 'bootstrap=true' "$policy" &&
+      grep -q '^process.roles=.*controller' "$config" && ! grep -qx "reformat=$POD_NAME" "$policy"; then
+      echo "$POD_NAME has an empty metadata disk, and the cluster has already formed." \
+        "If the other voters are healthy, add $POD_NAME to spec.reformat in kafka.yaml, commit, and remove it afterwards." |
+        tee /dev/termination-log
+      exit 1
     fi
     /opt/kafka/bin/kafka-storage.sh format --ignore-formatted \
       --cluster-id=q3mBf0RzTkSVh7nXw2LdYA --config "$config"
@@ -237,6 +244,44 @@ data:
     fi
   format.policy: |
     bootstrap=true
-    broker.0=orders-0.orders.orders.svc.cluster.local:9094
-    broker.1=orders-1.orders.orders.svc.cluster.local:9094
-    broker.2=orders-2.orders.orders.svc.cluster.local:9094
+  in-sync.sh: |
+    #!/bin/sh
+    # The readiness probe of a broker: all of its replicas are in sync. Rolling updates and kubectl drain wait for it.
+    # Once they are, a file says so until Kafka starts again: from then on no tool of Kafka runs here.
+    config="/etc/kafka-k3s/$POD_NAME.properties"
+    in_sync="/tmp/in-sync"
+    read -r process <"/proc/1/stat"
+    set -- $process
+    shift 21
+    if [ -f "$in_sync" ] && read -r since <"$in_sync" && [ "$since" = "$1" ]; then
+      exit 0
+    fi
+
+    option() {
+      sed -n "s|^$1=||p" "$config" | tail -n 1
+    }
+
+    # Kafka opens its port after it has made a directory for each replica.
+    files=$(IFS=,; ls $(option log.dirs)) || exit 1
+    replicas=$(echo "$files" | grep -v '^__cluster_metadata-' | grep -c -e '-[0-9]*$')
+    behind=0
+    if [ "$replicas" != 0 ]; then
+      id=$(option node.id)
+      listener=$(option inter.broker.listener.name)
+      server=$(option advertised.listeners | tr , '\n' | sed -n "s|^$listener://||p")
+      if ! partitions=$(LOG_DIR="/tmp" KAFKA_HEAP_OPTS=-Xmx64m \
+        KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' \
+        timeout 50 /opt/kafka/bin/kafka-topics.sh --command-config /etc/kafka-k3s/client.properties \
+        --bootstrap-server "$server" --describe --under-replicated-partitions 2>&1); then
+        echo "$POD_NAME does not respond to kafka-topics." "$(echo "$partitions" | grep -m 1 -i -e error -e exception)"
+        exit 1
+      fi
+      # A partition without a leader waits for another broker, perhaps for the next one of the same update.
+      behind=$(echo "$partitions" | grep -E "Leader: [0-9]+[^0-9]+Replicas: ([0-9]+,)*$id([^0-9]|$)" |
+        grep -c -v -E "Isr: ([0-9]+,)*$id([^0-9]|$)")
+    fi
+    if [ "$behind" != 0 ]; then
+      echo "$POD_NAME copies $behind of $replicas partitions"
+      exit 1
+    fi
+    echo "$1" >"$in_sync"

@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=6312c3c847
+            - orders=9dfa6386c7
           resources:
             requests:
               cpu: 20m

@@ -10,8 +10,9 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 6312c3c847
-    kafka-k3s/defaults: "15"
+    kafka-k3s/rollout: 9dfa6386c7
+    kafka-k3s/defaults: "16"
+    kafka-k3s/agent: "false"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
@@ -42,8 +43,7 @@ spec:
         kafka-k3s/broker: "true"
         kafka-k3s/controller: "true"
       annotations:
-        kafka-k3s/config-sha256: 2761b122f86ea638002de004f3bafded8e7aebbba4843bdb451fd011b6b343e1
-        kafka-k3s/agent-jar: 14f6defad3b6791fb21e870c3713ebb25861f025ccf207cdedf9e495ffaedeaf
+        kafka-k3s/config-sha256: ad5b880cdfe5ce79ec1403fd1ecc609feab3e279684c8e5c63dc06a07055a35b
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -84,9 +84,6 @@ spec:
             - LOG_DIR=/var/log/kafka
             - KAFKA_HEAP_OPTS=-Xmx128m
             - /bin/sh
-            - -c
-            - cp /etc/hosts /tmp/peer-hosts && exec /bin/sh "$@"
-            - sh
             - /etc/kafka-k3s/format.sh
           args:
             - /etc/kafka-k3s-copy
@@ -133,15 +130,10 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true
-            - CLASSPATH=/etc/kafka-k3s/node.jar
-            - USAGE_PORT=9309
+            - KAFKA_OPTS=-XX:+ExitOnOutOfMemoryError
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties
-            - --override=ssl.engine.factory.class=io.github.kafkak3s.node.MountedCertificate
-            - --override=ssl.keystore.location=/etc/kafka-k3s-tls
-            - --override=ssl.truststore.location=/etc/kafka-k3s-tls/ca.crt
           env:
             - name: POD_NAME
               valueFrom:
@@ -157,9 +149,6 @@ spec:
             - name: controller-tls
               containerPort: 9096
               protocol: TCP
-            - name: kafka-k3s-usage
-              containerPort: 9309
-              protocol: TCP
           resources:
             requests:
               cpu: 500m
@@ -167,52 +156,25 @@ spec:
             limits:
               memory: 1Gi
           startupProbe:
-            exec:
-              command:
-                - /bin/bash
-                - -c
-                - |
-                  exec 2>/dev/null
-                  state=/tmp/start-probe
-                  if : </dev/tcp/127.0.0.1/$1; then : >$state; exit 0; fi
-                  IFS=. read -r now _ </proc/uptime
-                  read -ra stat </proc/1/stat
-                  read -r progress </tmp/start-progress
-                  read -r since seen <$state
-                  progress=$((stat[21]))/$progress
-                  if [ "$seen" != "$progress" ] || ! [ "$since" -le $now ]; then
-                    since=$now
-                    echo "$since $progress" >$state || since=$((stat[21] / 100))
-                  fi
-                  if [ $((now - since)) -lt $2 ]; then echo "Kafka is still starting"; exit 1; fi
-                  # No progress. Succeed, so that the liveness probe restarts the container.
-                  : >$state
-                  exit 0
-                - startup-probe
-                - "9094"
-                - "900"
+            tcpSocket:
+              port: replication-tls
             periodSeconds: 5
-            timeoutSeconds: 10
-            failureThreshold: 120960
+            timeoutSeconds: 2
+            failureThreshold: 180
           readinessProbe:
             exec:
               command:
                 - /bin/sh
-                - -c
-                - read -r state </tmp/readiness; [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || state='Kafka has not updated its status for a minute'; echo "$state"; [ "$state" = 'in sync' ]
-            periodSeconds: 5
-            timeoutSeconds: 10
-            failureThreshold: 2
-          livenessProbe:
-            exec:
-              command:
-                - /bin/bash
-                - -c
-                - ": </dev/tcp/127.0.0.1/9094 || exit 1; [ ! -f /tmp/readiness ] || [ $((`date +%s` - `date -r /tmp/readiness +%s`)) -lt 60 ] || { echo \"Kafka's JVM has been frozen for a minute\"; exit 1; }"
+                - /etc/kafka-k3s/in-sync.sh
             periodSeconds: 10
-            timeoutSeconds: 30
+            timeoutSeconds: 60
+            failureThreshold: 3
+          livenessProbe:
+            tcpSocket:
+              port: replication-tls
+            periodSeconds: 10
+            timeoutSeconds: 5
             failureThreshold: 6
-            terminationGracePeriodSeconds: 30
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -232,23 +194,11 @@ spec:
             - name: tls
               mountPath: /etc/kafka-k3s-tls
               readOnly: true
-            - name: tmp
-              mountPath: /etc/hosts
-              subPath: peer-hosts
-              readOnly: true
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: config
-          projected:
-            sources:
-              - configMap:
-                  name: orders-config
-              - configMap:
-                  name: orders-node-program
-              - configMap:
-                  name: orders-node-program.2
-              - configMap:
-                  name: orders-node-program.3
+          configMap:
+            name: orders-config
         - name: logs
           emptyDir:
             sizeLimit: 128Mi

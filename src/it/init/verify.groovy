@@ -4,6 +4,7 @@ assert log.contains('Wrote kafka.yaml and kafka-k3s.schema.json')
 assert new File(basedir, '.gitattributes').text.contains('schema.json -diff linguist-generated')
 assert starter.startsWith('# yaml-language-server: $schema=kafka-k3s.schema.json\n')
 assert starter =~ /(?m)^  clusterId: [A-Za-z0-9_][A-Za-z0-9_-]{21}$/
+assert starter =~ /(?m)^  agent: false$/
 // The directory name, init, is a valid cluster name.
 assert starter =~ /(?m)^  name: init$/
 assert new groovy.json.JsonSlurper().parse(new File(basedir, 'kafka-k3s.schema.json'))['$schema'] != null

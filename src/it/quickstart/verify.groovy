@@ -61,6 +61,7 @@ assert others.findAll { !it.passed }*.command == []
 assert new File(project, 'target/kafka-k3s/plan.md').text.contains('greetings')
 
 def firstPlan = results.find { it.command == 'mvn kafka-k3s:generate' }.output
-assert ['3 Kafka nodes', 'volume data', 'program node.jar', 'delete pods', 'cluster-scoped'].findAll { !firstPlan.contains(it) } == []
+assert ['3 Kafka nodes', 'volume data', 'delete pods', 'cluster-scoped', 'bootstrap: false', 'agent: true'].findAll { !firstPlan.contains(it) } == []
+assert !firstPlan.contains('node.jar')
 def diff = run('git add kafka.yaml deploy && git diff --cached').output
 assert diff.contains('greetings') && diff.length() < 20_000

@@ -24,14 +24,15 @@ spec:
   nodePools:
     controller: {replicas: 3, storage: {size: 8Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     log.retention.hours: 720
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
   # The new cluster has no Service for kafka-controller-headless:9092. Point clients to

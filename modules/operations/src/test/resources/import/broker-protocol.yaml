@@ -22,8 +22,8 @@ spec:
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The Kafka settings are incomplete, because the manifests do not contain Secret broker-login (the
   # variable KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG). Add it to the manifests
   # and run init again, or write the settings under config. To export objects, use kubectl get -o
@@ -36,6 +36,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
 # This file replaces these objects: StatefulSet broker, Service broker.

@@ -26,8 +26,8 @@ spec:
   nodePools:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
   # with SCRAM-SHA-512.
   # The new cluster has no Service for bus-nodes:9092, bus-nodes:9094. Point clients to
@@ -44,6 +44,8 @@ spec:
     log.retention.hours: 336
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  # The file states no guarantees, because the topics on the old disks were created with other
+  # replication settings.
 # This file replaces these objects: StatefulSet bus-controller, Service bus-nodes, Service bus,
 # ConfigMap bus-options.
 # Fields that were not imported from StatefulSet bus-controller: securityContext,

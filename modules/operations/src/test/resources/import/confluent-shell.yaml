@@ -22,14 +22,15 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
   # The new cluster has no Service for kafka-headless:9092. Point clients to kafka-bootstrap:9092.

@@ -30,8 +30,8 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: broker-tls}
   # The manifests do not show how clients authenticated, so the new cluster requires authentication.

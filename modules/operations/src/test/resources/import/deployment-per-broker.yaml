@@ -22,8 +22,8 @@ spec:
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 5Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # Left out: EXTERNAL with expose: {type: NodePort, host: 10.0.0.11, port: 30089} (KK8001: external
   # clients without authentication)
   # The new cluster has no Service for kafka-1:29092, kafka-1:9092, kafka-2:29092, kafka-2:9092,
@@ -37,6 +37,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
 # This file replaces these objects: Deployment kafka-1, Deployment kafka-2, Deployment kafka-3,

@@ -28,8 +28,8 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The listener HOST was not imported, because it advertises localhost.
   # The new cluster has no Service for queue:9092. Point clients to queue-bootstrap:29092.
   listeners: {DOCKER: {port: 29092, for: clients}}

@@ -19,11 +19,12 @@ spec:
       storage: {size: 8Gi, logDir: kafka}
       resources: {requests: {memory: 2Gi}, limits: {cpu: 750m, memory: 2Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
   # The new cluster has no Service for test-kafka-lite-headless:9094, test-kafka-lite-headless:9092.

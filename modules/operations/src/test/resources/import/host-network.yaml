@@ -25,8 +25,8 @@ spec:
       # The manifests do not contain the size of the disks.
       storage: {size: 10Gi}
       resources: {requests: {memory: 512Mi}, limits: {memory: 512Mi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true

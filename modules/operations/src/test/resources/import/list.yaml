@@ -19,8 +19,8 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     kafka: {replicas: 1, storage: {size: 4Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true

@@ -26,8 +26,8 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true

@@ -26,8 +26,8 @@ spec:
       storage: {size: 10Gi}
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -36,6 +36,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
 # This file replaces these objects: StatefulSet broker, Service broker, PodDisruptionBudget broker,

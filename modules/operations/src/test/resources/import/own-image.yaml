@@ -33,8 +33,8 @@ spec:
       # comes with the class local-path.
       storage: {size: 5Gi, class: longhorn}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: kafka-tls}
   # The manifests do not show how clients authenticated, so the new cluster requires authentication.
@@ -50,6 +50,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to
   # kafka-bootstrap:9095.
 # This file replaces these objects: StatefulSet kafka, Service kafka-svc, ConfigMap

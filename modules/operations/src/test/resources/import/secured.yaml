@@ -20,8 +20,8 @@ spec:
       replicas: 1
       storage: {size: 20Gi}
       resources: {requests: {memory: 6Gi}, limits: {memory: 6Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The clients of CLIENT used SASL_SSL with PLAIN. In the new cluster, they need SASL_SSL with
   # SCRAM-SHA-512.
   # The clients of OUTSIDE used SASL_SSL with PLAIN. In the new cluster, they need SASL_SSL with

@@ -22,8 +22,8 @@ spec:
   nodePools:
     dual: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The new cluster has no Service for bus-kafka-bootstrap:9093. Point clients to
   # bus-bootstrap:9093.
   listeners: {TLS: {port: 9093, for: clients}}
@@ -36,6 +36,7 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
 # Super users and ACLs were left out for these principals, because they match no user:
 # "User:CN=root,O=Shop".
 # This file replaces these objects: Kafka bus, KafkaNodePool dual, KafkaUser ops.

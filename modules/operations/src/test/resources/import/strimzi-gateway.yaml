@@ -22,8 +22,8 @@ spec:
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.
   # Only pods can connect to the external listener gateway, tlsroute (kafka.plant.example.org). Add
@@ -46,6 +46,7 @@ spec:
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
   topics: {readings: {partitions: 12, replicationFactor: 3}}
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
 # This file replaces these objects: Kafka plant, KafkaNodePool mixed, KafkaUser scada, KafkaTopic
 # readings.
 # Fields that were not imported from Kafka plant: kafka.listeners[gateway].configuration.parentRefs,

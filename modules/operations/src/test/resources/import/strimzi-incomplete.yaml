@@ -20,8 +20,8 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     bus: {replicas: 1, storage: {size: 5Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.

@@ -27,8 +27,8 @@ spec:
       runAsUser: 1001
       storage: {size: 100Gi, logDir: kafka-log<id>}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -38,6 +38,8 @@ spec:
   # docs/security.md.
   # The new cluster has no Service for kafka-kafka-bootstrap:9092. Point clients to
   # kafka-bootstrap:9092.
+  # The file states no guarantees, because the topics on the old disks were created with other
+  # replication settings.
 # This file replaces these objects: Kafka kafka, KafkaNodePool dual-role.
 
 #> Clients must change:

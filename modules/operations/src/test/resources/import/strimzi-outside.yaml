@@ -23,7 +23,9 @@ spec:
   nodePools:
     mixed: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  # The file has agent: true, because oauth needs the agent. Kafka's own validator accepts a token
+  # for the brokers' name, CN=shop, which has full access (KK0021).
   agent: true
   # The clients of nodes used SSL with a certificate. In the new cluster, they need SASL_SSL with
   # SCRAM-SHA-512 or OAUTHBEARER.
@@ -63,6 +65,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
 # This file replaces these objects: Kafka shop, KafkaNodePool mixed, KafkaUser till.
 
 #> Records at risk:
@@ -78,6 +81,7 @@ spec:
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #>   - Passwords were not imported. Each client gets the permissions that are listed under users.
 #> Other differences:
+#>   - The file has agent: true, because oauth needs the agent. Kafka's own validator accepts a token for the brokers' name, CN=shop, which has full access (KK0021).
 #>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - connections.max.reauth.ms was 0 and is now 600000.
 #>   - default.replication.factor was 1 and is now 3.

@@ -19,8 +19,8 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     mixed: {replicas: 1, storage: {size: 20Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The new cluster has no Service for shop-kafka-bootstrap:9093. Point clients to
   # shop-bootstrap:9093.
   listeners:

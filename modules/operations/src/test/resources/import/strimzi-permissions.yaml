@@ -27,8 +27,8 @@ spec:
       runAsUser: 1001
       storage: {size: 20Gi, logDir: kafka-log<id>}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The brokers get new host names under kafka.shop.lan. Add those names to DNS and to the
   # certificates (kafka.shop.lan, four.shop.lan, six.shop.lan).
   # The clients of web used SASL_SSL with OAUTHBEARER. In the new cluster, they need SASL_SSL with
@@ -63,6 +63,8 @@ spec:
     Audit_Log: {}
   # default.replication.factor was 1 and is now 3.
   # min.insync.replicas was 1 and is now 2.
+  # The file states no guarantees, because the topics on the old disks were created with other
+  # replication settings.
 # Users whose authentication was tls and is now scram-sha-512: gateway.
 # This file replaces these objects: Kafka bus, KafkaNodePool dual, KafkaUser analyst, KafkaUser
 # meter, KafkaUser gateway, KafkaTopic hr-salaries, KafkaTopic audit-log.

@@ -22,8 +22,8 @@ spec:
   nodePools:
     nodes: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
   tls: {secret: billing-tls}
   # Without authentication, every client would gain full access. Clients therefore connect as one of
@@ -38,6 +38,7 @@ spec:
     log.retention.bytes: -1
     # default.replication.factor was 1 and is now 3.
     # min.insync.replicas was 1 and is now 2.
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # Left out: plain, port 9092. This listener had no authentication, and only ACLs restricted its
   # clients. With authentication: none, they would have full access.
   # Left out: tls, port 9094. This listener had no authentication, and only ACLs restricted its

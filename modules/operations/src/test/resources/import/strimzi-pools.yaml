@@ -42,8 +42,8 @@ spec:
       tolerations: [{effect: NoSchedule, key: dedicated, operator: Equal, value: kafka}]
       priorityClassName: data
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # Only pods can connect to the external listener external, nodeport. Add expose to make it
   # reachable from outside Kubernetes. Under expose, set the host that its clients connect to.
   # The new cluster has no Service for orders-kafka-bootstrap:9093. Point clients to
@@ -74,6 +74,8 @@ spec:
         # min.insync.replicas was lowered from 3 to 2, so that writes continue while one of the 3
         # brokers restarts (KK3501). An acknowledged record can now be on fewer disks.
         min.insync.replicas: 2
+  # The file states no guarantees, because the topics on the old disks were created with other
+  # replication settings.
 # This file replaces these objects: Kafka orders, KafkaNodePool controller, KafkaNodePool broker,
 # KafkaUser shop, KafkaTopic orders-placed.
 # Fields that were not imported from Kafka orders: kafkaExporter.

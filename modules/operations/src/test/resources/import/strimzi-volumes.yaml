@@ -27,8 +27,8 @@ spec:
       # it is installed, new PVCs stay Pending. K3s comes with the class local-path.
       storage: {size: 500Gi, class: longhorn, volumes: 2, logDir: kafka-log<id>}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -38,6 +38,8 @@ spec:
   # docs/security.md.
   # The new cluster has no Service for store-kafka-bootstrap:9092. Point clients to
   # store-bootstrap:9092.
+  # The file states no guarantees, because the topics on the old disks were created with other
+  # replication settings.
 # This file replaces these objects: Kafka store, KafkaNodePool mixed.
 
 #> Records at risk:

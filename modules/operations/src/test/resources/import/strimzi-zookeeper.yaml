@@ -24,8 +24,8 @@ spec:
   nodePools:
     my-cluster: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   config:
     # This is Kafka's default. It is kept because clients may rely on it.
     auto.create.topics.enable: true
@@ -34,6 +34,7 @@ spec:
     log.retention.bytes: -1
     # Left out: inter.broker.protocol.version: 3.7 (KK3010: inter.broker.protocol.version is for
     # clusters with ZooKeeper and has no effect in a KRaft cluster)
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to

@@ -23,8 +23,8 @@ spec:
   nodePools:
     dual-role: {replicas: 3, storage: {size: 100Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The new cluster has no Service for my-cluster-kafka-bootstrap:9092,
   # my-cluster-kafka-bootstrap:9093. Point clients to my-cluster-bootstrap:9093 or
   # my-cluster-bootstrap:9092.
@@ -39,6 +39,7 @@ spec:
     log.retention.bytes: -1
   topics:
     orders: {partitions: 12, replicationFactor: 3, config: {retention.ms: 7200000}}
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
 # This file replaces these objects: Kafka my-cluster, KafkaNodePool dual-role, KafkaTopic orders.

@@ -23,7 +23,9 @@ spec:
   nodePools:
     kafka: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  # The file has agent: true, because oauth needs the agent. Kafka's own validator accepts a token
+  # for the brokers' name, CN=kafka, which has full access (KK0021).
   agent: true
   listeners: {SSO: {port: 9094, for: clients}, REPLICATION: {port: 9097, for: brokers}}
   # The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
@@ -40,6 +42,7 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
 # This file replaces these objects: StatefulSet kafka, ConfigMap kafka-config.
 # Fields that were not imported from StatefulSet kafka: containers[kafka].command,
 # containers[kafka].args, volumes[tls].
@@ -61,6 +64,7 @@ spec:
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #>   - Passwords were not imported. Each client gets the permissions that are listed under users.
 #> Other differences:
+#>   - The file has agent: true, because oauth needs the agent. Kafka's own validator accepts a token for the brokers' name, CN=kafka, which has full access (KK0021).
 #>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
 #>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
 #>   - listener.name.sso.max.connections was unset and is now 3000.

@@ -20,8 +20,8 @@ spec:
   # The heap size of the brokers was not set and is now 512Mi.
   nodePools:
     events: {replicas: 1, storage: {size: 20Gi}}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The clients of CLIENT used SASL_PLAINTEXT with PLAIN. In the new cluster, they need SASL_SSL
   # with SCRAM-SHA-512.
   listeners: {CLIENT: {port: 9092, for: clients}}

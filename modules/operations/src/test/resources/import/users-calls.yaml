@@ -24,8 +24,8 @@ spec:
       # The records were not on a PersistentVolume (KK6008): copy the topics before you stop the old
       # cluster.
       storage: {size: 10Gi}
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The clients of CLIENT used SASL_PLAINTEXT with SCRAM-SHA-512. In the new cluster, they need
   # SASL_SSL with SCRAM-SHA-512.
   listeners: {CLIENT: {port: 9092, for: clients}}

@@ -27,8 +27,8 @@ spec:
       resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}
       terminationGracePeriodSeconds: 300
   restarter: true
-  # The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).
-  agent: true
+  # With false, Kafka is unmodified. With true, the plugin's agent runs in its JVM (docs/agent.md).
+  agent: false
   # The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
   listeners: {PLAINTEXT: {port: 9093, for: clients}, CONTROLLER: {port: 9097, for: controllers}}
   config:
@@ -39,6 +39,7 @@ spec:
     log.retention.bytes: -1
     # Left out: zookeeper.connect: zk-cs:2181 (KK3010: zookeeper.connect is for clusters with
     # ZooKeeper and has no effect in a KRaft cluster)
+  guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # As in the old cluster, clients have full access without authentication. To restrict them, see
   # docs/security.md.
 # This file replaces these objects: StatefulSet kafka, Service kafka-hs, PodDisruptionBudget

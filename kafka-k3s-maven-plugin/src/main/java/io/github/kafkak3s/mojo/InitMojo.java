@@ -42,9 +42,19 @@ public final class InitMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
-  /** The value of {@code spec.agent} in the new file. If false, the pods run unmodified Kafka. */
-  @Parameter(property = "kafka-k3s.agent", defaultValue = "true")
-  private boolean agent;
+  /**
+   * The value of {@code spec.agent} in the new file. Defaults to false, so that the pods run
+   * unmodified Kafka. An import defaults to true if the cluster needs the agent, as for OAuth.
+   */
+  @Parameter(property = "kafka-k3s.agent")
+  private String agent;
+
+  /**
+   * Writes a starter file for a K3s cluster with one node. The file then has one Kafka node instead
+   * of three, and does not guarantee that writes and records survive the loss of a node.
+   */
+  @Parameter(property = "kafka-k3s.singleNode", defaultValue = "false")
+  private boolean singleNode;
 
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.init.skip", defaultValue = "false")
@@ -58,7 +68,15 @@ public final class InitMojo extends AbstractGoalMojo {
     MavenProject project = module().project();
     Optional<String> projectName =
         Optional.ofNullable(project.getFile()).map(pom -> project.getArtifactId());
-    new InitTask(module(), file, name, manifests, agent, projectName).run();
+    new InitTask(
+            module(),
+            file,
+            name,
+            manifests,
+            Optional.ofNullable(agent).map(Boolean::valueOf),
+            singleNode,
+            projectName)
+        .run();
     if (project.getPlugin(module().execution().getPlugin().getKey()) == null) {
       pluginConfigurationHint(project, module().execution()).lines().forEach(getLog()::info);
     }

@@ -79,6 +79,17 @@ class GenerateMojoTest {
   @Test
   @InjectMojo(goal = "generate", pom = "pom.xml")
   @MojoParameter(name = "skipLint", value = "true")
+  void onlyFirstPlanListsDutiesWithoutTheAgent(GenerateMojo generate) throws Exception {
+    generate(generate, "a", "10Gi}}\n  agent: false\n#");
+    generate(generate, "a", "10Gi}}\n  agent: false\n  restarter: true\n#");
+
+    verify(log).info(contains("follow the advice of status"));
+    verify(log).info(contains("decide whether you need agent: true"));
+  }
+
+  @Test
+  @InjectMojo(goal = "generate", pom = "pom.xml")
+  @MojoParameter(name = "skipLint", value = "true")
   void advisesDisablingBootstrapIfBrokersCouldOutliveAllControllers(GenerateMojo generate)
       throws Exception {
     String advice = "once the cluster is running, set bootstrap: false";

@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * The kafka.yaml of docs/production.md, adapted to the lab.
+ * The kafka.yaml of docs/production.md, adapted to the lab. It gets the agent and automatic
+ * restores, unless it has the variant {@link Variant#NO_AGENT}.
  *
  * @param storageNamespace the namespace of the S3 server for backups
  */
@@ -35,6 +36,10 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
   /** Returns the text of the file with some variants. */
   String with(Set<Variant> variants) throws IOException {
     String file = adaptToLab();
+    if (!variants.contains(Variant.NO_AGENT)) {
+      file = replace(file, "agent: false", "agent: true");
+      file = replace(file, "whenLost: wait", "whenLost: restore");
+    }
     for (Variant variant : variants) {
       file = apply(variant, file);
     }
@@ -78,9 +83,7 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             "\n  config:\n",
             "\n  config:\n    log.flush.interval.messages: " + Long.MAX_VALUE + "\n");
       case MANUAL_RECOVERY -> replace(file, "\nspec:\n", "\nspec:\n  automaticRecovery: false\n");
-      case NO_AGENT ->
-        replace(
-            replace(file, "agent: true", "agent: false"), "whenLost: restore", "whenLost: wait");
+      case NO_AGENT -> file;
       case TWO_DISKS -> replace(file, "size: 50Gi\n", "size: 40Gi\n        volumes: 2\n");
       case DEDICATED -> replace(file, "\n    kafka:\n", "\n" + CONTROLLER_POOL.indent(4));
       // The workload creates that topic.

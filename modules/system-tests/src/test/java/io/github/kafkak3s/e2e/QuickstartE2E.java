@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Follows docs/quickstart.md with one Kafka node, up to the deployed cluster and its removal. The
- * build {@code src/it/quickstart} tests the CI gate.
+ * Follows docs/quickstart.md with one Kafka node, up to the deployed cluster and its removal, and
+ * runs the client of docs/local-brokers.md against that cluster. The build
+ * {@code src/it/quickstart} tests the CI gate.
  */
 @OnCluster
 class QuickstartE2E {
@@ -22,14 +23,18 @@ class QuickstartE2E {
   static final TestCluster testCluster = TestCluster.inNamespace("quickstart");
 
   private static final String PAGE = "docs/quickstart.md";
+  private static final String CLIENT_PAGE = "docs/local-brokers.md";
 
   @Test
   void deploysClusterConsumesRecordAndCleansUp() throws IOException {
     Runbook page = Runbook.of(PAGE);
     generateProject(page);
     try {
-      assertContainsAll(run(page.findBlock("kubectl apply")), "clients can write");
-      assertContainsAll(runClientThroughForward(page), "Consumed: Hello, Kafka");
+      assertContainsAll(run(page.findBlock("kafka-k3s:status")), "clients can write");
+      appendToKafkaYaml("bootstrap: false");
+      run(page.findBlock("Disable bootstrapping"));
+      assertContainsAll(run(page.findBlock("kafka-console-producer")), "Hello, Kafka");
+      assertContainsAll(runClientThroughForward(), "Consumed: Hello, Kafka");
     } finally {
       // The page says to retry, because the API server applies a deleted policy for a moment.
       Wait.until("the cluster is removed", () -> {
@@ -44,20 +49,25 @@ class QuickstartE2E {
     TestProject project = testCluster.project();
     Files.delete(project.directory().resolve("kafka.yaml"));
     project.write("pom.xml", Runbook.inLanguage(PAGE, "xml").findBlock("<project"));
-    run(page.findBlock("kafka-k3s:init"));
-    project.replaceInKafkaYaml("      replicas: 3", "      replicas: 1");
+    run(page.findBlock("kafka-k3s:init", ":init", ":init -Dkafka-k3s.singleNode"));
     run(page.findBlock("git init"));
-    project.write(
-        "kafka.yaml",
-        project.read("kafka.yaml") + Runbook.inLanguage(PAGE, "yaml").findBlock("{partitions: 1}"));
+    appendToKafkaYaml("{partitions: 1}");
     run(page.findBlock("kafka-k3s:generate\nmvn verify"));
   }
 
-  private static String runClientThroughForward(Runbook page) throws IOException {
+  /** Appends the page's YAML block that contains the given text. */
+  private static void appendToKafkaYaml(String text) throws IOException {
     TestProject project = testCluster.project();
-    String dependencies = Runbook.inLanguage(PAGE, "xml").findBlock("<dependencies>");
+    String block = Runbook.inLanguage(PAGE, "yaml").findBlock(text);
+    project.write("kafka.yaml", project.read("kafka.yaml") + block);
+  }
+
+  private static String runClientThroughForward() throws IOException {
+    Runbook page = Runbook.of(CLIENT_PAGE);
+    TestProject project = testCluster.project();
+    String dependencies = Runbook.inLanguage(CLIENT_PAGE, "xml").findBlock("slf4j-nop");
     project.write("pom.xml", project.read("pom.xml").replace("<build>", dependencies + "<build>"));
-    project.write("Hello.java", Runbook.inLanguage(PAGE, "java").findBlock("class Hello"));
+    project.write("Hello.java", Runbook.inLanguage(CLIENT_PAGE, "java").findBlock("class Hello"));
     run(page.findBlock("copy-dependencies", "mvn kafka-k3s:run\n", ""));
     try (Command forward =
         project.startMvn("forward", "-Dkafka-k3s.forward.port=" + FreePorts.reserve())) {

@@ -148,13 +148,13 @@ class DocsExamplesTest {
   void productionExampleHasNoWarningsOrErrors(boolean hasAgent) throws IOException {
     Map<String, String> files =
         DocumentationExamples.readExampleFiles(ROOT.resolve("docs/production.md"));
-    if (!hasAgent) {
+    if (hasAgent) {
       files.put(
           "kafka.yaml",
           files
               .get("kafka.yaml")
-              .replaceAll("(?m)^ +(agent|whenLost): .*\n", "")
-              .replace("\nspec:\n", "\nspec:\n  agent: false\n"));
+              .replace("agent: false", "agent: true")
+              .replace("whenLost: wait", "whenLost: restore"));
     }
     assertNoWarningsOrErrors(files);
   }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
-import io.github.kafkak3s.operations.importer.ImportResult;
 import io.github.kafkak3s.tasks.init.ImportTask;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -282,20 +281,5 @@ class ImportTaskTest {
               || text.matches("(?s).*Fields that were not imported[^\n]*\\b" + parent + "[,.].*"),
           () -> parent + " " + marker + "\n" + text));
     }
-  }
-
-  @Test
-  void importsWithoutAgentOnRequest(@TempDir Path root) throws IOException {
-    ImportedTree tree = new ImportedTree(root)
-        .write("old.yaml", ImportedTree.cluster(ImportedTree.SCRAM, ImportedTree.SIMPLE));
-    ImportTask task = new ImportTask(
-        new SilentLog(), new ProjectPaths(root, root), root.resolve("new.yaml"), false);
-
-    ImportResult result = task.importCluster(tree.read(), root);
-
-    assertTrue(result.isCompared(), result.kafkaYaml());
-    assertEquals(List.of(), result.addedAccess());
-    assertEquals("false", ImportedTree.field(result, "agent"));
-    assertEquals(tree.run().kafkaYaml().replace("agent: true", "agent: false"), result.kafkaYaml());
   }
 }

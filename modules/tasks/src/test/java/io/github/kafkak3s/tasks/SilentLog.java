@@ -1,7 +1,7 @@
 package io.github.kafkak3s.tasks;
 
 /** Discards all messages. */
-final class SilentLog implements TaskLog {
+public final class SilentLog implements TaskLog {
   @Override
   public void debug(String message) {}
 

@@ -1,18 +1,17 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import static io.github.kafkak3s.core.diagnostics.InputRules.NEEDS_AGENT;
+
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.Field;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Rule;
-import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
 
 /** Rejects the fields of kafka.yaml that cannot work with {@code agent: false}. */
 record AgentChecks(Cluster cluster, Findings findings) {
-  private static final Rule NEEDS_AGENT = RuleTable.rule("KK0021");
   private static final String ENABLE_AGENT = "set \"agent: true\"";
 
   void check() {

@@ -17,6 +17,7 @@ public final class InputRules {
   public static final Rule UNWRITABLE_OUTPUT = RuleTable.rule("KK0014");
   public static final Rule UNMANAGED_OUTPUT_FILE = RuleTable.rule("KK0015");
   public static final Rule NEW_CLUSTER_ON_OLD_DISKS = RuleTable.rule("KK0016");
+  public static final Rule NEEDS_AGENT = RuleTable.rule("KK0021");
   public static final Rule STALE_OUTPUT = RuleTable.rule("KK9018");
 
   private InputRules() {}

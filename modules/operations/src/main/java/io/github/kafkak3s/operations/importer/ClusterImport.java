@@ -6,6 +6,7 @@ import io.github.kafkak3s.core.diagnostics.SecretMask;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.JsonPointer;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
@@ -75,26 +76,31 @@ public final class ClusterImport {
 
   private final Function<String, List<Finding>> check;
   private final Function<String, Optional<ManifestModel>> compiler;
+  private final Function<ManifestModel, Set<Capability>> prover;
 
   /**
    * Creates an importer.
    *
    * @param linter returns the compiler and lint findings for a kafka.yaml text
    * @param compiler compiles a kafka.yaml text, or returns empty if it does not compile
+   * @param prover returns the capabilities that a bundle is proved to keep when one node fails
    */
   public ClusterImport(
-      Function<String, List<Finding>> linter, Function<String, Optional<ManifestModel>> compiler) {
+      Function<String, List<Finding>> linter,
+      Function<String, Optional<ManifestModel>> compiler,
+      Function<ManifestModel, Set<Capability>> prover) {
     this.check = linter;
     this.compiler = compiler;
+    this.prover = prover;
   }
 
   /**
    * Returns the kafka.yaml for a cluster, with its differences from that cluster.
    *
    * @param header the comment lines to put at the top of the file
-   * @param hasAgent the value of {@code spec.agent}
+   * @param agent the value of {@code spec.agent}; if empty, it is true only if a value needs it
    */
-  public ImportResult run(ImportedCluster cluster, List<String> header, boolean hasAgent) {
+  public ImportResult run(ImportedCluster cluster, List<String> header, Optional<Boolean> agent) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
     Map<List<String>, String> corrected = ReplicationFields.fitToBrokers(draft, cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
@@ -130,26 +136,26 @@ public final class ClusterImport {
     }
     replicas.forEach((path, pods) -> shortest.put(pods, path));
     // Set this last, so that a value that needs the agent is reported instead of left out.
-    shortest.put(hasAgent, KafkaYamlComposer.AGENT);
-    shortest.addComment(
-        "The plugin's agent runs inside Kafka's JVM. With false, Kafka is unmodified (docs/agent.md).",
-        KafkaYamlComposer.AGENT);
+    Optional<Difference> agentReason = AgentField.put(shortest, agent, check);
     header.forEach(line -> shortest.addComment(line, List.of()));
-    return compareWithSource(cluster, shortest, rejected, corrected);
+    return compareWithSource(cluster, shortest, rejected, corrected, agentReason);
   }
 
   /**
-   * Compiles the finished draft, and compares the bundle with the old cluster.
+   * Compiles the draft, compares the bundle with the old cluster, and adds the guarantees.
    *
    * @param rejected the id of the rule that rejected each removed field
    * @param corrected the id of the rule that required each changed field
+   * @param agentReason the reason why the import turned the agent on
    */
   private ImportResult compareWithSource(
       ImportedCluster cluster,
       KafkaYamlDraft draft,
       Map<List<String>, String> rejected,
-      Map<List<String>, String> corrected) {
+      Map<List<String>, String> corrected,
+      Optional<Difference> agentReason) {
     List<Difference> differences = new ArrayList<>();
+    agentReason.ifPresent(differences::add);
     Map<List<String>, String> unreported = new LinkedHashMap<>(rejected);
     Optional<ManifestModel> bundle =
         compiler.apply(draft.toYaml()).filter(model -> !model.clusters().isEmpty());
@@ -167,6 +173,7 @@ public final class ClusterImport {
         differences.add(difference);
         draft.addComment(difference.text(), difference.path());
       });
+      GuaranteeFields.put(draft, cluster, prover.apply(bundle.get()), differences);
     }
     unreported.forEach((path, rule) -> differences.add(
         new Difference(Harm.OTHER, path, "Values that were left out", String.join(".", path))

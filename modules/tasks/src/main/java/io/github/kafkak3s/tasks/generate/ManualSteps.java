@@ -63,6 +63,10 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
     if (planned.stream().anyMatch(change -> change.section() == Section.CLUSTER)) {
       steps.addAll(protectionSteps(directory));
     }
+    if (changes.newClusterDirectories().contains(directory)) {
+      steps.addAll(
+          UnmodifiedKafkaSteps.of(compilation.clusters().get(directory), project.module()));
+    }
     return steps;
   }
 

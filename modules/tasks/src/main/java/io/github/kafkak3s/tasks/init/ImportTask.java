@@ -12,6 +12,9 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.lint.fix.LintOutcome;
+import io.github.kafkak3s.lint.proof.FailureType;
+import io.github.kafkak3s.lint.proof.Proof;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -33,28 +36,30 @@ import io.github.kafkak3s.tasks.lint.LintOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates a kafka.yaml from existing manifests. */
 public final class ImportTask {
   private final TaskLog log;
   private final ProjectPaths paths;
   private final Path file;
-  private final boolean hasAgent;
+  private final Optional<Boolean> agent;
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
   /** Creates a task that imports manifests into a new kafka.yaml at the given path. */
   public ImportTask(TaskLog log, ProjectPaths paths, Path file) {
-    this(log, paths, file, true);
+    this(log, paths, file, Optional.empty());
   }
 
-  /** Creates a task whose kafka.yaml has the given value of {@code spec.agent}. */
-  public ImportTask(TaskLog log, ProjectPaths paths, Path file, boolean hasAgent) {
+  /** Creates a task that sets {@code spec.agent} to the given value, if there is one. */
+  public ImportTask(TaskLog log, ProjectPaths paths, Path file, Optional<Boolean> agent) {
     this.log = log;
     this.paths = paths;
     this.file = file;
-    this.hasAgent = hasAgent;
+    this.agent = agent;
   }
 
   /**
@@ -193,7 +198,19 @@ public final class ImportTask {
     List<String> head = List.of(
         "yaml-language-server: $schema=" + KafkaYamlSchema.FILE_NAME,
         "Imported from " + (source.isEmpty() ? "the project directory" : source) + how);
-    return new ClusterImport(linter(), this::compileToModel).run(cluster, head, hasAgent);
+    return new ClusterImport(linter(), this::compileToModel, ImportTask::survivingOneNode)
+        .run(cluster, head, agent);
+  }
+
+  /** Returns the capabilities that a bundle is proved to keep when one Kubernetes node fails. */
+  private static Set<Capability> survivingOneNode(ManifestModel bundle) {
+    Proof proof = Proof.of(bundle, bundle.clusters().get(0), Optional.empty());
+    return Stream.of(Capability.values())
+        .filter(capability -> proof
+            .smallestFailure(capability, FailureType.NODE)
+            .filter(failure -> failure.toleratedFailures() >= 1)
+            .isPresent())
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -24,7 +24,8 @@ import java.util.Optional;
  *
  * @param name the name of the cluster, or null for the default
  * @param manifests the manifests to import, or null to write a starter file
- * @param hasAgent the value of {@code spec.agent}
+ * @param agent the value of {@code spec.agent}, or empty for the default
+ * @param isSingleNode whether the starter file has one Kafka node instead of three
  * @param projectName the default name of the cluster; if empty, the directory name is used
  */
 public record InitTask(
@@ -32,7 +33,8 @@ public record InitTask(
     File file,
     String name,
     File manifests,
-    boolean hasAgent,
+    Optional<Boolean> agent,
+    boolean isSingleNode,
     Optional<String> projectName) {
   public void run() throws TaskExecutionException, TaskFailureException {
     ProjectPaths paths = module.paths();
@@ -41,13 +43,18 @@ public record InitTask(
       throw new TaskFailureException(
           paths.displayPath(target) + " already exists, and init never overwrites a file");
     }
+    if (isSingleNode && manifests != null) {
+      throw new TaskFailureException(
+          "kafka-k3s.singleNode cannot be combined with kafka-k3s.manifests, because an import keeps the Kafka nodes of the old cluster. Remove one of these parameters");
+    }
     String text = manifests == null
         ? StarterFile.render(
             chooseClusterName(paths.base()),
             ClusterIds.random(new SecureRandom()),
             KafkaYamlSchema.FILE_NAME,
-            hasAgent)
-        : new ImportTask(module.log(), paths, target, hasAgent)
+            agent.orElse(false),
+            isSingleNode)
+        : new ImportTask(module.log(), paths, target, agent)
             .generateKafkaYaml(module.resolveManifestsPath(manifests), name);
     Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);
     try {

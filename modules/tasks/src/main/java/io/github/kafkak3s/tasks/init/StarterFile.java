@@ -23,6 +23,12 @@ final class StarterFile {
   static final List<String> RESERVED =
       List.of("gitops", "topics", "bootstrap", "config", "namespace");
 
+  /** The guarantees are on one line, which a user who switches to one node can remove. */
+  private static final String GUARANTEES = """
+        # The build fails unless writes and acknowledged records survive the loss of any one K3s node.
+        guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
+      """;
+
   private StarterFile() {}
 
   /** Returns whether a name is valid for both a cluster and its node pool. */
@@ -40,11 +46,15 @@ final class StarterFile {
    * @param name a valid name for the cluster, its namespace and its node pool
    * @param clusterId 22 characters of base64url
    * @param schema the file name of the JSON Schema in the same directory
+   * @param isSingleNode whether the cluster has one Kafka node, and therefore no guarantees
    */
-  static String render(String name, String clusterId, String schema, boolean hasAgent) {
+  static String render(
+      String name, String clusterId, String schema, boolean hasAgent, boolean isSingleNode) {
     return Resources.readText(StarterFile.class, "starter-kafka.yaml")
         .replace("@schema@", schema)
         .replace("@agent@", Boolean.toString(hasAgent))
+        .replace("@replicas@", isSingleNode ? "1" : "3")
+        .replace("@guarantees@\n", isSingleNode ? "" : GUARANTEES)
         .replace("@name@", name)
         .replace("@clusterId@", clusterId);
   }

@@ -9,10 +9,17 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.ClusterIds;
+import io.github.kafkak3s.tasks.ProjectPaths;
+import io.github.kafkak3s.tasks.SilentLog;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +32,7 @@ class StarterFileTest {
 
     var files = KafkaFileReader.read(
         "kafka.yaml",
-        StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME, hasAgent),
+        StarterFile.render("orders", id, KafkaYamlSchema.FILE_NAME, hasAgent, false),
         findings);
 
     assertEquals(List.of(), findings.sorted());
@@ -35,13 +42,52 @@ class StarterFileTest {
 
   @Test
   void mentionsTopicAutoCreation() {
-    assertTrue(StarterFile.render("orders", "id", "schema", true)
+    assertTrue(StarterFile.render("orders", "id", "schema", true, false)
         .contains("auto.create.topics.enable: true"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void replacesAllPlaceholders(boolean isSingleNode) {
+    assertFalse(StarterFile.render("orders", "id", "schema", true, isSingleNode).contains("@"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void passesLint(boolean isSingleNode, @TempDir Path project) {
+    assertEquals(Set.of(), lintErrors(project, withoutAgent(isSingleNode)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "topics: {orders: {replicationFactor: 1}}",
+        "topics: {orders: {replicationFactor: 2, config: {min.insync.replicas: 2}}}\n  podDisruptionBudget: 1"
+      })
+  void guaranteesRejectTopicThatDependsOnOneNode(String fields, @TempDir Path project) {
+    assertEquals(Set.of("KK3508"), lintErrors(project, withoutAgent(false) + "  " + fields));
+  }
+
   @Test
-  void replacesAllPlaceholders() {
-    assertFalse(StarterFile.render("orders", "id", "schema", true).contains("@"));
+  void switchingToOneNodeByHandNeedsOneLineRemoved(@TempDir Path project) {
+    String edited = withoutAgent(false).replace("replicas: 3", "replicas: 1");
+
+    assertEquals(Set.of("KK3508"), lintErrors(project, edited));
+    assertEquals(Set.of(), lintErrors(project, edited.replaceFirst("  guarantees: .*\n", "")));
+  }
+
+  private static String withoutAgent(boolean isSingleNode) {
+    return StarterFile.render(
+        "orders", ClusterIds.random(new Random(1)), "schema", false, isSingleNode);
+  }
+
+  private static Set<String> lintErrors(Path project, String text) {
+    return new ImportTask(
+            new SilentLog(), new ProjectPaths(project, project), project.resolve("kafka.yaml"))
+        .linter().apply(text).stream()
+            .filter(finding -> finding.severity() == Severity.ERROR)
+            .map(finding -> finding.rule().id())
+            .collect(Collectors.toSet());
   }
 
   @ParameterizedTest

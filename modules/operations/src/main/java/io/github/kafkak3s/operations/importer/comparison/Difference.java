@@ -19,6 +19,13 @@ public record Difference(Harm harm, List<String> path, String text, String subje
     return new Difference(harm, path, text + " (" + ruleId + ")", subject);
   }
 
+  /** Returns whether the value is a replication factor or a minimum ISR. */
+  public boolean concernsReplication() {
+    String field = path.isEmpty() ? "" : path.get(path.size() - 1);
+    return field.equals(TopicComparison.REPLICATION_FACTOR)
+        || SettingComparison.REPLICATION.matcher(field).matches();
+  }
+
   static String describeChange(String name, Object before, Object after) {
     return "%s was %s and is now %s".formatted(name, before, after);
   }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class SettingComparison {
   private static final Pattern DELETES_RECORDS = Pattern.compile(
       "(.*\\.)?(retention\\.(ms|minutes|hours|bytes)|cleanup\\.policy|compaction\\.lag\\.ms)|remote\\..*enable");
-  private static final Pattern REPLICATION =
+  static final Pattern REPLICATION =
       Pattern.compile(".*(replication\\.factor|min\\.insync\\.replicas|min\\.isr)");
 
   private SettingComparison() {}

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class TopicComparison {
   private static final String PARTITIONS = "partitions";
-  private static final String REPLICATION_FACTOR = "replicationFactor";
+  static final String REPLICATION_FACTOR = "replicationFactor";
 
   private TopicComparison() {}
 
