@@ -3215,3 +3215,162 @@ changes:
   Pod/kafka-2: {status: {conditions: [{type: Ready, status: "False"}]}}
   PersistentVolume/pvc-3: {kind: PersistentVolume, metadata: {name: pvc-3}, spec: {hostPath: {path: /data}}}
 partitions: "Topic: t\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+---
+state: fenced broker whose pod stays ready, without the agent
+bundle: without-agent
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+---
+state: fenced broker that is queried first, and does not answer, without the agent
+bundle: without-agent
+unresponsive: [kafka-0]
+quorum: "LeaderId: 1\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 0,1,2\tIsr: 1,2\n"
+options: "0  kafka-0.kafka  9092  null  fenced  broker\n"
+---
+state: fenced broker whose probe reports a catch-up, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 copies 1 of 1 partitions"}]
+---
+state: fenced broker that has just started, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:44:00Z"}}}
+log: "[2026-12-20 18:44:20,444] INFO Kafka Server started"
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 copies 1 of 1 partitions"}]
+---
+state: hung disk of a pod that stays ready, without the agent
+bundle: without-agent
+blocked: [kafka-2]
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+---
+state: hung disk that the probe has noticed, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+blocked: [kafka-2]
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+---
+state: busy disk of a broker that catches up, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+blocked: [kafka-2]
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 copies 1 of 1 partitions"}]
+---
+state: second disk without checkpoints, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has written no checkpoint for 15 seconds. One of its disks may hang."}]
+---
+state: isolated broker that the probe has noticed, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+links:
+  kafka-2: {kafka-0: UNREACHABLE, kafka-1: UNREACHABLE}
+  kafka-0: {kafka-2: UNREACHABLE}
+  kafka-1: {kafka-2: UNREACHABLE}
+---
+state: frozen process that the probe has noticed, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+partitions: "Topic: t\tConfigs: min.insync.replicas=2\n\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1\n"
+options: "2  kafka-2.kafka  9092  null  fenced  broker\n"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+---
+state: stale metadata without a leader, without the agent
+bundle: without-agent
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+quorum: "LeaderId: -1\nCurrentVoters: [0,1,2]\n"
+---
+state: stale metadata in all pods despite a leader, without the agent
+bundle: without-agent
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+---
+state: clock step that the probe has noticed, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 must be restarted, because its clock has stepped back. Kafka's timers are frozen for 2591950 seconds."}]
+---
+state: empty broker that waits for leaders, without the agent
+bundle: without-agent
+at: [kafka-2]
+format: {state: {running: {startedAt: "2026-12-20T18:42:00Z"}}}
+log: "kafka-2 has an empty disk, and waits until other brokers lead 3 of its partitions."
+---
+state: metadata record that does not load, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:00Z"}}}
+log: |
+  [2026-12-20 18:43:59,000] ERROR Encountered fatal fault: Error loading metadata log record from offset 81234 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.IllegalStateException: Tried to change broker 1, but the given epoch, 80012, did not match the current broker epoch, 79870
+---
+state: metadata image that cannot be built, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:00Z"}}}
+log: |
+  [2026-12-20 18:43:59,000] ERROR Encountered fatal fault: Error generating new metadata image from metadata delta between offset 80 and 90 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.NullPointerException
+---
+state: metadata record that a controller cannot apply, without the agent
+bundle: without-agent
+at: [kafka-2]
+kafka: {restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:00Z"}}}
+log: |
+  [2026-12-20 18:43:59,000] ERROR Encountered fatal fault: Unable to apply PartitionChangeRecord record at offset 81234 on standby controller, from the batch with baseOffset 81234 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.RuntimeException: Tried to create partition x:0, but no topic with that ID was found.
+---
+state: metadata record that loads in no pod, without the agent
+bundle: without-agent
+kafka: {restartCount: 9, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:00Z"}}}
+log: |
+  [2026-12-20 18:43:59,000] ERROR Encountered fatal fault: Error loading metadata log record from offset 81234 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.IllegalStateException: Tried to change broker 1, but the given epoch, 80012, did not match the current broker epoch, 79870
+---
+state: CoreDNS without a pod, without the agent
+bundle: without-agent
+dns: []
+---
+state: clock step in all pods, without the agent
+bundle: without-agent
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 must be restarted, because its clock has stepped back. Kafka's timers are frozen for 2591950 seconds."}]

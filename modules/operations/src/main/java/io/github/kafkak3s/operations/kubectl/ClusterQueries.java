@@ -66,6 +66,9 @@ public interface ClusterQueries {
    */
   QueryResult cpuStats(String pod, String container);
 
+  /** Returns the number of a container's threads that stay in uninterruptible sleep for seconds. */
+  QueryResult blockedThreads(String pod, String container);
+
   /** Returns the report of the agent in a Kafka pod about its heap, connections and disks. */
   QueryResult usageReport(String pod);
 

@@ -64,6 +64,17 @@ public final class Kubectl implements ClusterQueries {
       "nproc; cat /proc/loadavg /sys/fs/cgroup/cpu.pressure"
           + " /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat";
 
+  /**
+   * A shell script that counts the threads in uninterruptible sleep, which have not run between two
+   * samples. A thread that has run has a higher number of context switches.
+   */
+  private static final String BLOCKED_THREADS_SCRIPT = """
+      sample() {
+        grep ^voluntary_ctxt_switches /dev/null $(grep -l ^State:.D /proc/[0-9]*/task/*/status)
+      } 2> /dev/null
+      { sample; sleep 4; sample; } | sort | uniq -d | wc -l
+      """;
+
   /** A shell script that prints the usage report, and its age in seconds by the pod's own clock. */
   private static final String USAGE_SCRIPT =
       "written=$(date -r /tmp/usage +%s) && echo age=$(($(date +%s) - written)); cat /tmp/usage";
@@ -262,6 +273,12 @@ public final class Kubectl implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return runKubectl(List.of("exec", pod, "-c", container, "--", "sh", "-c", CPU_STATS_SCRIPT));
+  }
+
+  @Override
+  public QueryResult blockedThreads(String pod, String container) {
+    return runKubectl(
+        List.of("exec", pod, "-c", container, "--", "sh", "-c", BLOCKED_THREADS_SCRIPT));
   }
 
   @Override

@@ -117,6 +117,11 @@ public record SavedKubectlOutput(Path directory) implements ClusterQueries {
   }
 
   @Override
+  public QueryResult blockedThreads(String pod, String container) {
+    return QueryResult.failure("");
+  }
+
+  @Override
   public QueryResult usageReport(String pod) {
     return readSavedFile("usage/" + pod + ".txt");
   }

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.operations.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.status.collect.KubectlOutput;
@@ -81,7 +83,7 @@ class CoreDnsPodsTest {
     List<CoreDnsPods.Pod> pods =
         Stream.of(nodesOfPods).map(node -> new CoreDnsPods.Pod(node, true)).toList();
     return new CoreDnsPods(true, pods)
-        .riskNotice(new KubernetesNodes(nodes))
+        .riskNotice(new KubernetesNodes(nodes), false)
         .map(notice -> notice.replaceFirst("\\. .*", ""))
         .orElse("none");
   }
@@ -108,5 +110,14 @@ class CoreDnsPodsTest {
     List<String> server = List.of("node-1");
     assertEquals("it runs only on node-2", describeRisk(server, "node-2", "node-2"));
     assertEquals("it runs only on node-2", describeRisk(server, "node-2", CoreDnsPods.NO_NODE));
+  }
+
+  @Test
+  void namesReplicationOnlyIfKafkaNeedsDns() {
+    CoreDnsPods dns = new CoreDnsPods(true, List.of(new CoreDnsPods.Pod("node-2", true)));
+    KubernetesNodes nodes = new KubernetesNodes(new LiveObjects(List.of()));
+
+    assertTrue(dns.riskNotice(nodes, true).orElseThrow().contains("cannot replicate"));
+    assertFalse(dns.riskNotice(nodes, false).orElseThrow().contains("cannot replicate"));
   }
 }

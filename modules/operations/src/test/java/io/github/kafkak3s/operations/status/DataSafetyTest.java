@@ -215,6 +215,7 @@ class DataSafetyTest {
         Shutting down because the disk of dev-0 has not completed a write for 21 s.
         Invalid cluster.id in: DIR/meta.properties. Expected a, but read b
         INCONSISTENT_CLUSTER_ID
+        Error loading metadata log record: NullPointerException
         ReplicaKey(id=1, directoryId=a) doesn't match the local key (OptionalInt[1], b)
         DUPLICATE_BROKER_REGISTRATION
         Stored node id 1 doesn't match previous node id 0 in DIR/meta.properties

@@ -59,6 +59,7 @@ import java.util.stream.Stream;
  *   <li>{@code exec}: the error from {@code kubectl exec}, or {@code timeout}
  *   <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
  *   <li>{@code unresponsive}: the pods in which the query of Kafka times out
+ *   <li>{@code blocked}: the pods with threads that are stuck in disk I/O
  *   <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
  *   <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
  *   <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
@@ -507,6 +508,11 @@ final class SimulatedKubernetes implements ClusterQueries {
   @Override
   public QueryResult cpuStats(String pod, String container) {
     return new QueryResult(stateText("cpu"), "");
+  }
+
+  @Override
+  public QueryResult blockedThreads(String pod, String container) {
+    return new QueryResult(isListed("blocked", pod) ? "3\n" : "0\n", "");
   }
 
   @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -93,7 +94,12 @@ class WithoutAgentTest {
         switching(OFF, podsWithoutAgent, YamlNodes.parse("{}")),
         lines::add);
 
-    assertTrue(status.isHealthy(), status.problems()::toString);
+    assertEquals(
+        List.of(),
+        status.problems().stream()
+            .filter(each -> !each.cause().contains("bootstrap is still true"))
+            .filter(each -> !each.hasTrait(Trait.NOTICE))
+            .toList());
     assertTrue(lines.stream().anyMatch(each -> each.contains(line)), lines::toString);
     assertFalse(status.summary().contains("Not checked"), status.summary());
   }

@@ -280,14 +280,9 @@ public final class DiskErrors {
               .withQuotedValues(match.group(1))),
       // Only the reader of the metadata treats a wrong CRC as fatal.
       KnownError.when(
-          "Record is corrupt \\(stored crc = \\d+, computed|Error loading metadata log record"
-              + "|minimum record overhead.*__cluster_metadata",
+          "Record is corrupt \\(stored crc = \\d+, computed|minimum record overhead.*__cluster_metadata",
           ErrorContext::hasExitedWithError,
-          (error, match) -> Problem.error(
-                  "The cluster metadata on the disk of " + error.pod().name() + " is damaged")
-              .withHelp(
-                  "do not delete individual files. Follow docs/damaged-disks.md, \"Damaged metadata\"")
-              .withTraits(Trait.REPLACES_DISK)),
+          (error, match) -> damagedMetadata(error)),
       KnownError.of(
           "File ended prematurely|checkpoint file.*__cluster_metadata|node ID not found in",
           (error, match) -> Problem.error("A file on the disk is damaged")
@@ -295,7 +290,34 @@ public final class DiskErrors {
                   + " docs/replace-a-disk.md")
               .withTraits(Trait.REPLACES_DISK))));
 
+  /**
+   * The metadata faults that no other table explains. All Kafka nodes replay the same records, so
+   * only a peer that works shows that the disk is to blame.
+   */
+  static final ErrorTable<ErrorContext> METADATA_FAULTS = new ErrorTable<>(
+      List.of(
+          KnownError.when(
+              FailureLog.METADATA_FAULT.pattern(),
+              error -> error.hasExitedWithError() && error.hasWorkingPeer(),
+              (error, match) -> damagedMetadata(error)),
+          KnownError.when(
+              FailureLog.METADATA_FAULT.pattern(),
+              ErrorContext::hasExitedWithError,
+              (error, match) -> Problem.error("Kafka cannot load the cluster metadata on its disk")
+                  .withHelp(
+                      "keep all disks and files, because no Kafka pod with these manifests has loaded the metadata",
+                      "if the last commit changed Kafka's version or image, revert it",
+                      "otherwise, copy the volumes, and follow docs/damaged-disks.md, \"Damaged metadata\""))));
+
   private DiskErrors() {}
+
+  private static Problem damagedMetadata(ErrorContext error) {
+    return Problem.error(
+            "The cluster metadata on the disk of " + error.pod().name() + " is damaged")
+        .withHelp(
+            "do not delete individual files. Follow docs/damaged-disks.md, \"Damaged metadata\"")
+        .withTraits(Trait.REPLACES_DISK);
+  }
 
   public static Problem failingDisk(ErrorContext error) {
     return Problem.error("Kafka's disk on node " + error.nodeName() + " fails with I/O errors")

@@ -121,7 +121,7 @@ public record ErrorContext(
    * its disk.
    */
   boolean peersUseCommittedClusterId() {
-    return hasCurrentPeer(other -> true);
+    return hasWorkingPeer();
   }
 
   /**
@@ -145,6 +145,11 @@ public record ErrorContext(
 
   DataPaths dataPaths() {
     return new DataPaths(pod, context.committed().node(pod.name()), message);
+  }
+
+  /** Returns whether another Kafka pod serves with the current manifests. */
+  boolean hasWorkingPeer() {
+    return hasCurrentPeer(other -> true);
   }
 
   /** Returns whether another matching Kafka pod is serving with the current revision. */

@@ -6,10 +6,14 @@ import java.util.stream.Stream;
 
 /** The known errors of Kafka, its JVM and its start scripts. */
 public final class KafkaErrors {
-  public static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(
-      Stream.of(DiskErrors.TABLE, StartupErrors.TABLE, ConnectionErrors.TABLE, ConfigErrors.TABLE)
-          .flatMap(table -> table.entries().stream())
-          .toList());
+  public static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(Stream.of(
+          DiskErrors.TABLE,
+          StartupErrors.TABLE,
+          ConnectionErrors.TABLE,
+          ConfigErrors.TABLE,
+          DiskErrors.METADATA_FAULTS)
+      .flatMap(table -> table.entries().stream())
+      .toList());
 
   private KafkaErrors() {}
 

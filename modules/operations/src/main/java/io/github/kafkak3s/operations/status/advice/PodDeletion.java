@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
@@ -343,13 +344,23 @@ public record PodDeletion(StatusContext context) {
     ControllerPods controllers = context.controllers();
     int all = controllers.all().size();
     // Count only ready pods, because a controller that runs but lags cannot keep the quorum going.
-    long others = context.podNames(PodState::isReady).stream()
+    long others = context.podNames(each -> keepsQuorumWithout(pod, each)).stream()
         .filter(each -> !each.equals(pod.name()) && controllers.all().contains(each))
         .count();
     return controllers.all().contains(pod.name()) && all > 2 && others <= all / 2
         ? Optional.of("only " + others + " of " + all
             + " controllers would be ready, which is not a majority")
         : Optional.empty();
+  }
+
+  /** A voter with frozen timers still supports a leader, but does not elect a new leader. */
+  private boolean keepsQuorumWithout(PodState stopped, PodState voter) {
+    OptionalInt leader = context.kafka().leader();
+    boolean keepsLeader = leader.isPresent()
+        && !context.committed().podNameOf(leader.getAsInt()).equals(stopped.name());
+    return voter.isReady()
+        ? !context.isFencedWhileRunning(voter)
+        : keepsLeader && context.frozenTimersOfUnreadyPod(voter).isPresent();
   }
 
   private Optional<String> describeReplicaRisk(PodState pod) {

@@ -1,7 +1,9 @@
 package io.github.kafkak3s.operations.status.advice;
 
+import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.problem.Problem;
+import io.github.kafkak3s.operations.status.problem.Trait;
 import java.util.List;
 
 /** The reasons for which the generated readiness probe fails. */
@@ -34,6 +36,51 @@ public final class ProbeErrors {
                   "do not stop another controller until this pod is ready",
                   "check the pod's CPU and its connection to the controllers. Also read its log: "
                       + error.kubectl("logs " + error.pod().name()))
+              .withQuotedValues(match.group(1))),
+      KnownError.when(
+          ReleasedMessage.STALE_METADATA.pattern().pattern(),
+          error ->
+              error.context().isLeaderless() || !error.context().controllers().hasMajority(),
+          (error, match) -> Problem.error(
+                  "Kafka is running, but receives no metadata, because the controller quorum has no leader")
+              .withHelp(
+                  "do not restart these pods. They become ready by themselves once the quorum has a leader")
+              .withTraits(Trait.MAY_BE_CONSEQUENCE)),
+      KnownError.when(
+          ReleasedMessage.STALE_METADATA.pattern().pattern(),
+          error -> error.context().kafka().leader().isPresent()
+              && error.context().kafkaPods(PodState::isReady).isEmpty(),
+          (error, match) -> Problem.error(
+                  "The controller quorum has a leader, but the metadata log does not grow in any pod")
+              .withHelp(
+                  "if the quorum has just recovered, wait a minute",
+                  "otherwise, check that metadata.max.idle.interval.ms of the controllers is between 1 and 5000, because the readiness probe needs these regular records")),
+      KnownError.of(
+          ReleasedMessage.STALE_METADATA,
+          (error, match) -> Problem.error(
+                  match.group(1)
+                      + " is running, but no longer stores metadata. It cannot reach the active controller, or its process or disk hangs")
+              .withHelp(
+                  "do not stop another Kafka pod. This pod becomes ready by itself once the cause is gone",
+                  "read the end of its log: "
+                      + error.kubectl("logs " + error.pod().name()),
+                  DiskErrors.inspectStorage(error.nodeName()),
+                  "if the disk and the network work, and the pod stays unready for a minute, it needs a restart",
+                  error.deletionAdvice())
+              .withQuotedValues(match.group(1))
+              .withTraits(Trait.FOLLOWS_CPU_SHORTAGE)),
+      KnownError.of(
+          ReleasedMessage.FROZEN_TIMERS,
+          (error, match) -> Problem.error(
+                  "Kafka's timers are frozen, because the clock has stepped back")
+              .withHelp("restart one pod at a time, as docs/clocks.md describes")),
+      KnownError.of(
+          ReleasedMessage.STALE_CHECKPOINT,
+          (error, match) -> Problem.error(
+                  match.group(1) + " is running, but one of its disks does not complete writes")
+              .withHelp(
+                  "keep the PVCs, and do not stop another broker. The pod becomes ready by itself when the disk responds again",
+                  DiskErrors.inspectStorage(error.nodeName()))
               .withQuotedValues(match.group(1))),
       KnownError.of(
           ReleasedMessage.CONTROLLER_UNREACHABLE,

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -46,9 +47,8 @@ public final class ClusterCollector {
       ClusterQueries queries,
       Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
-    KafkaTools tools = new KafkaTools(committed, queries);
-    CompletableFuture<List<ToolPod>> brokers = Background.run(tools::listBrokerPods);
-    CompletableFuture<KafkaState> kafka = Background.run(() -> tools.queryInTurn(brokers.join()));
+    CompletableFuture<KafkaState> kafka =
+        Background.run(new KafkaTools(committed, queries)::queryKafkaState);
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
     CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
@@ -88,14 +88,14 @@ public final class ClusterCollector {
             queries,
             failures,
             logs,
-            Background.run(
-                () -> tools.queryAroundBrokenLinks(brokers.join(), kafka, brokenLinks.join())),
+            kafka,
             startCertificateQuery(committed, queries, live)
                 .thenApply(answer -> failures.trackPodFile(Unchecked.CERTIFICATES, answer))
                 .thenApply(answer -> MountedCertificates.parse(answer.text())),
             Background.run(() -> queryProvisionerReport(committed, queries, live)),
             usage,
             brokenLinks,
+            new ConcurrentHashMap<>(),
             new Memoized<>(queries::secretNames),
             new Memoized<>(queries::certificateRequestsAndIssuers)),
         time,

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.collect;
 
+import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.operations.kubectl.Background;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
@@ -35,6 +36,7 @@ record DetailQueries(
     CompletableFuture<Optional<ProvisionerReport>> provisionerReport,
     Map<String, CompletableFuture<NodeUsage>> usageByPod,
     CompletableFuture<List<Link>> brokenLinks,
+    Map<String, CompletableFuture<Integer>> blockedThreadsByPod,
     Supplier<QueryResult> secretNames,
     Supplier<QueryResult> issuance)
     implements ClusterDetails {
@@ -62,6 +64,17 @@ record DetailQueries(
   public CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node) {
     return Background.run(() ->
         CpuStats.of(queries.cpuStats(node.podName(), node.container().name()).text()));
+  }
+
+  @Override
+  public CompletableFuture<Integer> blockedThreads(KafkaNode node) {
+    return blockedThreadsByPod.computeIfAbsent(
+        node.podName(),
+        pod -> Background.run(() -> {
+          String count =
+              queries.blockedThreads(pod, node.container().name()).text().strip();
+          return Math.max(0, Digits.parseOrMinusOne(count, 6));
+        }));
   }
 
   @Override

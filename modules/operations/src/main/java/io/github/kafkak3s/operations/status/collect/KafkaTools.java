@@ -1,14 +1,16 @@
 package io.github.kafkak3s.operations.status.collect;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.operations.kubectl.Background;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.QueryResult;
 import io.github.kafkak3s.operations.kubectl.ToolPod;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.ControllerPods;
 import io.github.kafkak3s.operations.status.model.KafkaState;
-import io.github.kafkak3s.operations.status.model.Link;
 import io.github.kafkak3s.operations.status.model.PodState;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,36 +27,87 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
   private static final Pattern KUBELET_UNREACHABLE_ERROR = Pattern.compile(
       "error dialing backend|error sending request: |(?:dial tcp|while dialing) \\S+:10250\\b");
 
+  /** The time after which the next broker is queried while earlier queries are still running. */
+  private static final Duration NEXT_BROKER_DELAY = Duration.ofSeconds(8);
+
+  /** Limits the JVMs that are started for a cluster in which no broker can answer. */
+  private static final int MAX_FAILED_QUERIES = 3;
+
   /**
-   * Queries the serving brokers in turn until one responds, because a broker may have just failed.
-   * Ready brokers come first, because a query to a broker with a hung disk uses up the timeout.
+   * Queries the serving brokers in turn until one lists the topics. A broker that hangs or is cut
+   * off may still be ready, and its query can use up the timeout, so the next query does not wait
+   * for its end.
    */
   public KafkaState queryKafkaState() {
-    return queryInTurn(listBrokerPods());
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    List<CompletableFuture<Answer>> started = new ArrayList<>();
+    for (ToolPod pod : listBrokerPods()) {
+      CompletableFuture<Answer> query = Background.run(() -> query(pod));
+      started.add(query);
+      CompletableFuture<Void> evaluated = query.thenAccept(answer -> {
+        if (answer.isComplete()) {
+          answered.complete(null);
+        }
+      });
+      Background.completesWithin(NEXT_BROKER_DELAY, CompletableFuture.anyOf(answered, evaluated));
+      if (answered.isDone() || !mayNextBrokerAnswer(started)) {
+        break;
+      }
+    }
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(started.toArray(CompletableFuture[]::new));
+    CompletableFuture.anyOf(answered, all).join();
+    return selectState(finished(started));
+  }
+
+  /** The result of the query in one pod. */
+  private record Answer(String pod, QueryResult result, boolean isComplete) {
+    /** Returns whether the program has run, as opposed to a failure of kubectl. */
+    boolean hasRun() {
+      return !result.isEmpty() || result.isTimeout();
+    }
+  }
+
+  private Answer query(ToolPod pod) {
+    QueryResult result = queries.queryKafkaState(pod);
+    return new Answer(pod.pod(), result, parse(result, Map.of()).topics().isKnown());
+  }
+
+  private static List<Answer> finished(List<CompletableFuture<Answer>> started) {
+    return started.stream()
+        .filter(CompletableFuture::isDone)
+        .map(CompletableFuture::join)
+        .toList();
+  }
+
+  private static boolean mayNextBrokerAnswer(List<CompletableFuture<Answer>> started) {
+    List<Answer> finished = finished(started);
+    long withoutProgram = finished.stream().filter(answer -> !answer.hasRun()).count();
+    return started.size() - withoutProgram < MAX_FAILED_QUERIES
+        && finished.stream().noneMatch(answer -> answer.result().error().contains("orbidden"));
+  }
+
+  /** Prefers a complete answer, then the first output of the program, then the last error. */
+  private static KafkaState selectState(List<Answer> answers) {
+    if (answers.isEmpty()) {
+      return KafkaState.UNKNOWN;
+    }
+    Map<String, String> unreachable = new TreeMap<>();
+    answers.stream()
+        .filter(answer -> !answer.hasRun() && isKubeletUnreachable(answer.result()))
+        .forEach(answer -> unreachable.put(answer.pod(), answer.result().lastError()));
+    Answer best = answers.stream()
+        .filter(Answer::isComplete)
+        .findFirst()
+        .or(() -> answers.stream().filter(Answer::hasRun).findFirst())
+        .orElse(answers.get(answers.size() - 1));
+    return parse(best.result(), unreachable);
   }
 
   /**
-   * Returns the result of the first query, or else queries the brokers with fewer broken links. A
-   * broker that is cut off may still be ready, and a query in its pod can use up the timeout.
+   * Returns the pods to query, ready ones first. There is none if the quorum cannot have a leader.
    */
-  KafkaState queryAroundBrokenLinks(
-      List<ToolPod> pods, CompletableFuture<KafkaState> first, List<Link> broken) {
-    if (first.getNow(KafkaState.UNKNOWN).topics().isKnown()) {
-      return first.join();
-    }
-
-    KafkaState second = queryInTurn(pods.stream()
-        .filter(pod -> countLinksFrom(pod, broken) < countLinksFrom(pods.get(0), broken))
-        .toList());
-    return second.topics().isKnown() ? second : first.join();
-  }
-
-  private static long countLinksFrom(ToolPod pod, List<Link> links) {
-    return links.stream().filter(link -> link.source().name().equals(pod.pod())).count();
-  }
-
-  /** Returns the pods to query, in order. There is none if the quorum cannot have a leader. */
-  List<ToolPod> listBrokerPods() {
+  private List<ToolPod> listBrokerPods() {
     List<PodState> all;
     try {
       all = committed.selectKafkaPods(
@@ -69,26 +122,6 @@ public record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
         .flatMap(each -> ToolPod.of(each).stream())
         .toList();
     return ControllerPods.of(committed, all).mayHaveLeader() ? pods : List.of();
-  }
-
-  KafkaState queryInTurn(List<ToolPod> pods) {
-    if (pods.isEmpty()) {
-      return KafkaState.UNKNOWN;
-    }
-    QueryResult answer = QueryResult.failure("");
-    Map<String, String> unreachable = new TreeMap<>();
-    for (ToolPod pod : pods) {
-      answer = queries.queryKafkaState(pod);
-      // Do not try another pod after a timeout or a missing permission, because it would fail in
-      // the same way.
-      if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
-        break;
-      }
-      if (isKubeletUnreachable(answer)) {
-        unreachable.put(pod.pod(), answer.lastError());
-      }
-    }
-    return parse(answer, unreachable);
   }
 
   /** Parses the output of the inspect program, or the saved output of Kafka's tools. */

@@ -42,6 +42,8 @@ enum Check {
   DRIFT(ExplainedBy.REPORTED_DRIFT),
 
   REPEATED_WARNINGS(ExplainedBy.ANY_AS_SEVERE),
+  /** Skips the pods that have an earlier warning or error, such as a broken link. */
+  FENCED_BROKERS(ExplainedBy.NOTHING),
   QUORUM_AND_PARTITIONS(ExplainedBy.NOTHING),
   OUT_OF_SYNC_BROKERS(ExplainedBy.ANY_AS_SEVERE),
   /** A restore, or a cluster that waits for one, explains why topics are missing. */

@@ -27,6 +27,7 @@ import io.github.kafkak3s.operations.status.diagnosis.nodes.BusyNodeProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.ClockProblems;
 import io.github.kafkak3s.operations.status.diagnosis.nodes.NodeProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.DeclaredVolumeProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.FencedBrokers;
 import io.github.kafkak3s.operations.status.diagnosis.pods.FinalizerProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.MissingPodProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.PodProblems;
@@ -183,6 +184,10 @@ public final class Diagnosis {
     results.put(Check.LOST_DISKS, kafkaProblems.diagnoseLostDisks());
     results.put(Check.HELD_BROKERS, new HeldBrokers(context).findProblems());
     results.put(Check.REPEATED_WARNINGS, kafkaProblems.diagnoseRepeatedWarnings());
+    results.put(
+        Check.FENCED_BROKERS,
+        earlier -> new FencedBrokers(context)
+            .diagnoseReadyPods(affectedPods(earlier, each -> !each.isInfo())));
     // A pod with an info-level problem is still starting.
     results.put(
         Check.QUORUM_AND_PARTITIONS,

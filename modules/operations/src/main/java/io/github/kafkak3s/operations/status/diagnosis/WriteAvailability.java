@@ -58,7 +58,10 @@ public record WriteAvailability(boolean isOutage, String text) {
       return outage(CANNOT_WRITE + ", because the disks are almost full");
     }
     if (new DnsProblems(context).diagnoseDns().isPresent()) {
-      return outage(ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
+      return outage(
+          context.committed().replicationNeedsDns() && brokers.size() > 1
+              ? "clients cannot connect, and replication stops, because host names do not resolve"
+              : ONLY_CONNECTED_CLIENTS_PREFIX + "host names do not resolve");
     }
     if (kafka.leader().isEmpty()) {
       return context.brokenLinks().isEmpty()

@@ -29,6 +29,9 @@ public interface ClusterDetails {
 
   CompletableFuture<Optional<CpuStats>> cpuStats(KafkaNode node);
 
+  /** Returns the number of Kafka's threads that are stuck in disk I/O; 0 if unknown. */
+  CompletableFuture<Integer> blockedThreads(KafkaNode node);
+
   /** Returns the usage that the agent in a Kafka pod has reported. */
   NodeUsage reportedUsage(String pod);
 

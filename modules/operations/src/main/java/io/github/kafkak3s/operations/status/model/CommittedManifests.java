@@ -256,4 +256,9 @@ public record CommittedManifests(ManifestModel bundle) {
   public String userSecretName(String user) {
     return User.secretName(name().replaceFirst(".*/", ""), user);
   }
+
+  /** Returns whether running Kafka nodes need DNS to reach each other. */
+  public boolean replicationNeedsDns() {
+    return !Agent.runsOnAll(nodes(), AgentPart.PEER_ADDRESSES);
+  }
 }

@@ -24,9 +24,14 @@ public record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   }
 
   /**
-   * Returns a notice if the loss of one Kubernetes node would keep clients from resolving names.
+   * Returns a notice if the loss of one Kubernetes node would keep host names from resolving.
+   *
+   * @param kafkaNeedsDns whether running Kafka nodes need DNS to reach each other
    */
-  public Optional<String> riskNotice(KubernetesNodes nodes) {
+  public Optional<String> riskNotice(KubernetesNodes nodes, boolean kafkaNeedsDns) {
+    String outage = kafkaNeedsDns
+        ? "the brokers cannot replicate, and clients can neither connect nor write"
+        : "clients cannot connect to Kafka";
     List<String> hosts = pods.stream()
         .map(Pod::node)
         .filter(node -> !node.equals(NO_NODE))
@@ -35,16 +40,17 @@ public record CoreDnsPods(boolean isKnown, List<Pod> pods) {
     Optional<String> server = nodes.onlyServer().filter(hosts::contains);
     String subject = pods.size() == 1 ? "its only replica runs on " : "it runs only on ";
     if (server.isPresent() && hosts.size() == 1) {
-      return Optional.of(subject + server.get() + ", the only K3s server. If that node fails,"
-          + " clients cannot connect to Kafka until it returns (docs/running.md)");
+      return Optional.of(subject + server.get() + ", the only K3s server. If that node fails, "
+          + outage + " until it returns (docs/running.md)");
     }
     if (server.isPresent()) {
       return Optional.of("a replica runs on " + server.get() + ", the only K3s server. If that node"
-          + " fails, many DNS lookups of clients fail until it returns (docs/running.md)");
+          + " fails, many DNS lookups of " + (kafkaNeedsDns ? "brokers and clients" : "clients")
+          + " fail until it returns (docs/running.md)");
     }
     if (hosts.size() == 1) {
-      return Optional.of(subject + hosts.get(0)
-          + ". If that node fails, clients cannot connect to Kafka (docs/running.md)");
+      return Optional.of(
+          subject + hosts.get(0) + ". If that node fails, " + outage + " (docs/running.md)");
     }
     return Optional.empty();
   }

@@ -68,6 +68,11 @@ public final class FailureLog {
   public static final Pattern IO_ERROR = Pattern.compile(String.join(
       "|", SystemError.IO.regex(), SystemError.DAMAGED_FILE_SYSTEM.regex(), "Stale file handle"));
 
+  /** Matches the faults that Kafka raises if it cannot replay its metadata log or a snapshot. */
+  public static final Pattern METADATA_FAULT =
+      Pattern.compile("Error loading metadata log record|Error generating new metadata image"
+          + "|Unhandled fault in MetadataLoader|Unable to apply \\w+ record");
+
   /** The time before the end of a process in which an error can have caused that end. */
   private static final Duration FINAL_PERIOD = Duration.ofSeconds(30);
 
@@ -199,7 +204,16 @@ public final class FailureLog {
     return FATAL_MESSAGES.stream()
         .flatMap(sign -> firstOf(own, line -> line.contains(sign)).stream())
         .findFirst()
-        .map(fatal -> errorMessageAt(findDiskErrorBefore(fatal, own).orElse(fatal)));
+        .map(fatal -> fatalMessageAt(findDiskErrorBefore(fatal, own).orElse(fatal)));
+  }
+
+  /** Any exception can follow a metadata fault, so the message keeps the name of the fault. */
+  private String fatalMessageAt(int index) {
+    String message = errorMessageAt(index);
+    Matcher fault = METADATA_FAULT.matcher(lines.get(index));
+    return fault.find() && !message.contains(fault.group())
+        ? fault.group() + ": " + message
+        : message;
   }
 
   /**

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 
 /** The live state of a pod. */
 public record PodState(K8sObject object, List<ContainerState> containers) {
+  /** How long newly started Kafka nodes may take to connect to each other. */
+  public static final int PEER_CONNECT_MINUTES = 3;
+
   public static PodState of(K8sObject object) {
     List<ContainerState> containers = new ArrayList<>();
     addContainerStates(object, "initContainerStatuses", true, containers);

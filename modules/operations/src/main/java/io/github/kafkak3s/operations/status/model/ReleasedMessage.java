@@ -42,6 +42,18 @@ public enum ReleasedMessage {
   FENCED("(\\S+) is fenced by the controller"),
   /** A Kafka node lags behind the metadata log. Group: the pod. */
   BEHIND_METADATA_LOG("(\\S+) has not caught up with the metadata log"),
+  /** The readiness probe has found a metadata log that no longer grows. Group: the pod. */
+  STALE_METADATA("(\\S+) has stored no metadata for \\d+ seconds"),
+
+  /** The readiness probe has found a log directory without a recent checkpoint. Group: the pod. */
+  STALE_CHECKPOINT("(\\S+) has written no checkpoint for \\d+ seconds"),
+
+  /** The readiness probe has found that the clock has stepped back. Group: the seconds. */
+  FROZEN_TIMERS("Kafka's timers are frozen for (\\d{1,12}) seconds"),
+
+  /** A broker with an empty disk waits until its start cannot erase other replicas. */
+  WAITING_FOR_BROKERS("has an empty disk, and waits until (?:another broker|other brokers) "),
+
   /** A Kafka node cannot reach the active controller. Group: the pod. */
   CONTROLLER_UNREACHABLE("(\\S+) cannot reach the active controller"),
   /**

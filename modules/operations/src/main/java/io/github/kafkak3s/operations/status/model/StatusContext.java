@@ -284,6 +284,34 @@ public record StatusContext(
     return live.findLatestEvent(pod.object(), "Unhealthy");
   }
 
+  /** Returns the last failure of the readiness probe, if it keeps a started Kafka pod unready. */
+  public Optional<Event> failingProbe(PodState pod) {
+    return lastFailedProbe(pod)
+        .filter(probe -> pod.isServing() && !pod.isReady())
+        .filter(probe -> pod.runningSince().filter(probe.time()::isBefore).isEmpty());
+  }
+
+  /**
+   * Returns for how long Kafka's timers stay frozen, if only a clock step keeps the pod unready.
+   * The time of the event is not compared, because the clock may have been wrong at the pod's
+   * start.
+   */
+  public Optional<Duration> frozenTimersOfUnreadyPod(PodState pod) {
+    return lastFailedProbe(pod)
+        .filter(probe -> pod.isServing() && !pod.isReady())
+        .flatMap(probe -> ReleasedMessage.FROZEN_TIMERS.valueIn(probe.message()))
+        .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
+  }
+
+  /** Returns whether the controller has fenced a broker whose process has long been running. */
+  public boolean isFencedWhileRunning(PodState pod) {
+    return pod.isServing()
+        && isOlderThan(pod.runningSince(), PodState.PEER_CONNECT_MINUTES)
+        && kafka().brokers().registered().stream()
+            .filter(BrokerRegistration::isFenced)
+            .anyMatch(broker -> committed.nodeId(pod.name()).equals(Optional.of(broker.id())));
+  }
+
   /** Returns the error of a query for which the Kubernetes node of a ready pod did not respond. */
   public Optional<String> kubeletError(PodState pod) {
     return pod.isReady() ? queryError(pod) : Optional.empty();

@@ -175,7 +175,7 @@ public record ConsoleReport(StatusContext context) {
     if (context.kafkaPods().size() > 1) {
       context
           .dns()
-          .riskNotice(context.nodes())
+          .riskNotice(context.nodes(), context.committed().replicationNeedsDns())
           .ifPresent(notice -> lines.add("  CoreDNS: " + notice));
     }
     int changes = differences.all().size();

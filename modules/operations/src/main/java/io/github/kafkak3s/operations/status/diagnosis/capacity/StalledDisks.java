@@ -1,12 +1,14 @@
 package io.github.kafkak3s.operations.status.diagnosis.capacity;
 
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.operations.status.model.Event;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.ReleasedMessage;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Reports the disks that hang or are slow. The alerts use the same thresholds. */
 public record StalledDisks(StatusContext context) {
@@ -15,7 +17,32 @@ public record StalledDisks(StatusContext context) {
   private static final Duration SLOW = Duration.ofSeconds(1);
 
   public List<PodState> podsWithHungDisk() {
-    return context.kafkaPods(pod -> pendingWrite(pod).compareTo(HUNG) >= 0 || hasGivenUp(pod));
+    // Each measurement takes seconds, so start them all before waiting for the first.
+    context.kafkaPods().forEach(this::countBlockedThreads);
+    return context.kafkaPods(pod -> pendingWrite(pod).compareTo(HUNG) >= 0
+        || hasGivenUp(pod)
+        || countBlockedThreads(pod).join() > 0);
+  }
+
+  /**
+   * Measures only a pod without the agent that has stopped working, because a busy disk blocks
+   * threads too.
+   */
+  private CompletableFuture<Integer> countBlockedThreads(PodState pod) {
+    return context
+        .committed()
+        .node(pod.name())
+        .filter(node -> pod.agent().isAbsent() && pod.isServing() && hasStoppedWorking(pod))
+        .map(context.details()::blockedThreads)
+        .orElse(CompletableFuture.completedFuture(0));
+  }
+
+  private boolean hasStoppedWorking(PodState pod) {
+    String probe = context.failingProbe(pod).map(Event::message).orElse("");
+    return context.isFencedWhileRunning(pod)
+        || context.kafka().query().isSlow()
+        || ReleasedMessage.STALE_METADATA.appearsIn(probe)
+        || ReleasedMessage.STALE_CHECKPOINT.appearsIn(probe);
   }
 
   public List<Problem> diagnoseHungDisks() {
@@ -27,13 +54,19 @@ public record StalledDisks(StatusContext context) {
     Problem problem = isOnlyHungDisk && isFailoverOverdue(pod)
         ? CapacityMessages.hungDiskWithoutFailover(pod.nodeName())
         : CapacityMessages.hungDisk(pod.nodeName());
-    return problem
-        .withPods(List.of(pod.name()))
-        .withEvidence(
-            hasGivenUp(pod)
-                ? pod.name() + " is shutting down, so that the other brokers take over"
-                : "%s has been waiting for a write for %s s"
-                    .formatted(pod.name(), pendingWrite(pod).toSeconds()));
+    return problem.withPods(List.of(pod.name())).withEvidence(describeHang(pod));
+  }
+
+  private String describeHang(PodState pod) {
+    if (hasGivenUp(pod)) {
+      return pod.name() + " is shutting down, so that the other brokers take over";
+    }
+    if (pod.agent().isAbsent()) {
+      return "threads of %s that are stuck in disk I/O: %s"
+          .formatted(pod.name(), countBlockedThreads(pod).join());
+    }
+    return "%s has been waiting for a write for %s s"
+        .formatted(pod.name(), pendingWrite(pod).toSeconds());
   }
 
   private boolean isFailoverOverdue(PodState pod) {

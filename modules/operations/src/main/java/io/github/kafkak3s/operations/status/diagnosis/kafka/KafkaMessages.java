@@ -29,10 +29,9 @@ final class KafkaMessages {
   }
 
   static Problem stillBootstrapping(StatusContext context) {
-    return Problem.info(
+    return Problem.warning(
             "The cluster has formed, but bootstrap is still true. Controllers that lose their disks could form a new cluster, which erases all topics")
-        .withHelp(new Advice(context).edit("set \"bootstrap: false\"") + ". No pod restarts")
-        .withTraits(Trait.NOTICE);
+        .withHelp(new Advice(context).edit("set \"bootstrap: false\"") + ". No pod restarts");
   }
 
   static Problem offlinePartitions(String partitions, String brokers) {

@@ -2,7 +2,6 @@ package io.github.kafkak3s.operations.status.diagnosis.nodes;
 
 import io.github.kafkak3s.operations.status.advice.HoldAdvice;
 import io.github.kafkak3s.operations.status.advice.PodDeletion;
-import io.github.kafkak3s.operations.status.model.AgentFindings;
 import io.github.kafkak3s.operations.status.model.Hold;
 import io.github.kafkak3s.operations.status.model.PodState;
 import io.github.kafkak3s.operations.status.model.StatusContext;
@@ -12,6 +11,7 @@ import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -29,18 +29,22 @@ public record ClockProblems(StatusContext context) {
                 ClockMessages.farAhead(node).withEvidenceSample(offsetsFromPeers(pods.get(0))),
                 Hold.Reason.CLOCK,
                 pods)));
-    for (PodState pod : context.kafkaPods()) {
-      AgentFindings findings = context.findings(pod);
-      findings
-          .clockStepBack()
-          .ifPresent(step -> problems.add(ClockMessages.steppedBack(
-                  pod.nodeName(),
-                  findings.recoversAutomatically(),
-                  new PodDeletion(context).safeDeletionAdvice(List.of(pod)))
-              .withPods(List.of(pod.name()))
-              .withEvidence("Kafka's timers are frozen for " + format(step))));
+    List<PodState> frozen = context.kafkaPods(pod -> findStepBack(pod).isPresent());
+    for (PodState pod : frozen) {
+      boolean restartsByItself =
+          !pod.agent().isAbsent() && context.findings(pod).recoversAutomatically();
+      problems.add(ClockMessages.steppedBack(
+              pod.nodeName(), restartsByItself, new PodDeletion(context).safeDeletionAdvice(frozen))
+          .withPods(List.of(pod.name()))
+          .withEvidence(
+              "Kafka's timers are frozen for " + format(findStepBack(pod).orElseThrow())));
     }
     return problems;
+  }
+
+  /** Returns for how long Kafka's timers stay frozen, according to the agent or the probe. */
+  private Optional<Duration> findStepBack(PodState pod) {
+    return context.findings(pod).clockStepBack().or(() -> context.frozenTimersOfUnreadyPod(pod));
   }
 
   /**

@@ -104,4 +104,14 @@ final class PodMessages {
             + context.kubectlCommand("describe " + kind + " " + name))
         .withQuotedValues(kind, name);
   }
+
+  static Problem emptyBrokerWaits(String pod) {
+    return Problem.warning(
+            "Broker " + pod
+                + " has an empty disk, and waits because its start could erase the replicas of other brokers")
+        .withHelp(
+            "start every broker that still has its disk. The pod continues by itself once its partitions have leaders",
+            "if partitions stay offline, follow docs/replace-a-disk.md")
+        .withQuotedValues(pod);
+  }
 }

@@ -225,6 +225,9 @@ public record PodProblems(StatusContext context) {
           .explainWith(KafkaErrors.TABLE)
           .orElseThrow();
     }
+    if (ReleasedMessage.WAITING_FOR_BROKERS.appearsIn(last)) {
+      return PodMessages.emptyBrokerWaits(pod.name()).withEvidence(last);
+    }
     // Name the pod, so that each pod's reason for waiting is reported separately.
     String what = context.committed().isGenerated() && container.name().equals("format")
         ? "Init container \"format\" is still checking or formatting the disk of " + pod.name()

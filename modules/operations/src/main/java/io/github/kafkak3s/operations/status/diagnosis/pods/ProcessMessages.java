@@ -17,6 +17,20 @@ public final class ProcessMessages {
         .withQuotedValues(pod, partitions);
   }
 
+  static Problem fenced(StatusContext context, String pod, String node, String deletionAdvice) {
+    return Problem.warning(
+            "Broker " + pod
+                + " is fenced, because it no longer sends heartbeats. Its process hangs, or cannot reach the active controller")
+        .withHelp("do not stop another broker until this broker is in sync again")
+        .withSteps(
+            "read the end of its log: " + context.kubectlCommand("logs " + pod),
+            DiskErrors.inspectStorage(node),
+            "if the disk and the network work, and the broker stays fenced for a minute, it needs a restart",
+            deletionAdvice)
+        .withQuotedValues(pod)
+        .withTraits(Trait.FOLLOWS_CPU_SHORTAGE);
+  }
+
   static Problem cannotJoin() {
     return Problem.error("Kafka exits, because it cannot join the controller quorum")
         .withHelp("look for the reason in the logs of the controller pods");

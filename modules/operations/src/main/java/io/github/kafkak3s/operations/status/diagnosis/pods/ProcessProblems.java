@@ -27,9 +27,6 @@ import java.util.regex.Pattern;
 
 /** Explains why a container's process has failed or is not ready. */
 public record ProcessProblems(StatusContext context) {
-  /** How long newly started Kafka nodes may take to connect to each other. */
-  private static final int PEER_CONNECT_MINUTES = 3;
-
   /** The exit code with which the agent stops Kafka because of its clock. */
   private static final int CLOCK_EXIT_CODE = 75;
 
@@ -256,7 +253,8 @@ public record ProcessProblems(StatusContext context) {
 
   /** Returns the pods where Kafka has run long enough to connect to its peers. */
   public List<PodState> podsPastStartup() {
-    return context.kafkaPods(pod -> context.isOlderThan(pod.runningSince(), PEER_CONNECT_MINUTES));
+    return context.kafkaPods(
+        pod -> context.isOlderThan(pod.runningSince(), PodState.PEER_CONNECT_MINUTES));
   }
 
   /**
@@ -265,6 +263,9 @@ public record ProcessProblems(StatusContext context) {
    */
   private Problem diagnoseFailingProbe(PodState pod, ContainerState container, Event probe) {
     Optional<String> copying = ReleasedMessage.CATCHING_UP.valueIn(probe.message());
+    if ((copying.isPresent() || isProbeTimeout(probe)) && context.isFencedWhileRunning(pod)) {
+      return new FencedBrokers(context).diagnose(pod).withEvidence(probe);
+    }
     if (copying.isPresent()) {
       return new ProgressProblems(context).diagnoseCatchUp(pod.name(), copying.get());
     }
@@ -276,7 +277,8 @@ public record ProcessProblems(StatusContext context) {
     Optional<Problem> lagging = new ErrorContext(context, pod, container.name(), probe.message())
         .explainWith(ProbeErrors.TABLE);
     if (lagging.isPresent()) {
-      boolean isPastStartup = context.isOlderThan(container.runningSince(), PEER_CONNECT_MINUTES);
+      boolean isPastStartup =
+          context.isOlderThan(container.runningSince(), PodState.PEER_CONNECT_MINUTES);
       return lagging
           .get()
           .withSeverity(isPastStartup ? Severity.WARNING : Severity.INFO)
