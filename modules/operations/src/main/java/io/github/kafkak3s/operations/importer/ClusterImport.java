@@ -50,7 +50,7 @@ public final class ClusterImport {
    * topic counts as a separate field.
    */
   private static final Pattern OPTIONAL_FIELDS = Pattern.compile("/metadata/namespace"
-      + "|/spec/(clusterId|metadataVersion|image|(config|topics|users)/[^/]+)"
+      + "|/spec/(clusterId|clusterDomain|metadataVersion|image|(config|topics|users)/[^/]+)"
       + "|/spec/topics/[^/]+/(partitions|replicationFactor|config/[^/]+)"
       + "|/spec/users/[^/]+/quotas/[^/]+"
       + "|/spec/nodePools/[^/]+/(config/[^/]+|resources|heap|zone|storage/class|"

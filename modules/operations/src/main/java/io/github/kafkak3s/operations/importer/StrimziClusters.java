@@ -73,6 +73,7 @@ final class StrimziClusters {
     fields.put("version", resolveKafkaVersion());
     fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
     fields.put(ImportedCluster.CLUSTER_ID, kafka.node().textAt("status", "clusterId"));
+    ClusterDomainField.addForStrimzi(set, kafka.name(), fields, notes);
     inventory.markReplaced(kafka);
     source.consumeMatching(kafka.node().at("spec"), DEFAULT_OPERATOR_FIELDS);
     source.consumeMatching(spec, "authorization/type=simple");

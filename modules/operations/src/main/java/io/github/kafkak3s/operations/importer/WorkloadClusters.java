@@ -55,6 +55,7 @@ final class WorkloadClusters {
     fields.put("version", cluster.oldestRelease().version());
     importClusterId(first, fields);
     importImage(first, fields);
+    ClusterDomainField.addForWorkloads(bundle, cluster, fields, notes);
     WorkloadListeners source = new WorkloadListeners(bundle, cluster, notes);
     List<ImportedListener> oldListeners = source.read();
     AccessFacts access = new WorkloadAccess(bundle, cluster, oldListeners, notes).read();
