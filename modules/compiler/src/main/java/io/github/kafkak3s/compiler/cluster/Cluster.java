@@ -241,6 +241,24 @@ public record Cluster(
     return !versions.allows(Feature.READINESS_AGENT) && replicatesTo(pool);
   }
 
+  /** Returns whether the readiness probe of every pod runs a script that watches Kafka's files. */
+  public boolean hasLiveReadinessScript() {
+    return has(Feature.LIVE_READINESS_SCRIPT) && nodes().size() > 1;
+  }
+
+  /** Returns whether the Kafka nodes keep the DNS answers for their peers during an outage. */
+  public boolean keepsStaleDnsAnswers() {
+    return has(Feature.STALE_DNS_ANSWERS) && nodes().size() > 1;
+  }
+
+  /**
+   * Returns false if the disks cannot have files of the agent. Older bundles do not record that.
+   */
+  public boolean mayHaveRunAgent() {
+    return previous.agentUse() != AgentUse.NOT_RECORDED
+        || !Feature.GUARDED_EMPTY_DISKS.isIn(versions.initialLevel());
+  }
+
   public boolean hasDeclaredVolumes() {
     return pools.stream().anyMatch(pool -> !pool.declaredVolumes().isEmpty());
   }

@@ -10,4 +10,10 @@ import java.util.Map;
  * @param host the pod's fully qualified DNS name
  * @param options the node's complete Kafka config, in output order
  */
-public record ClusterNode(int id, String podName, String host, Map<String, String> options) {}
+public record ClusterNode(int id, String podName, String host, Map<String, String> options) {
+  /** Returns whether the node's voter list names only itself, so that it can elect itself. */
+  public boolean isOnlyVoter() {
+    String voters = options.getOrDefault(Quorum.VOTERS_PROPERTY, "");
+    return voters.startsWith(id + "@") && !voters.contains(",");
+  }
+}

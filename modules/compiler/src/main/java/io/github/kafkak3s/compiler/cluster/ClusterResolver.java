@@ -143,6 +143,7 @@ public final class ClusterResolver {
       new QuotaChecks(cluster, broker, findings).check(security.get());
     }
     new AgentChecks(cluster, findings).check();
+    new ScaledQuorumChecks(cluster, findings).check();
     ServiceMeshCheck.check(cluster, findings);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);

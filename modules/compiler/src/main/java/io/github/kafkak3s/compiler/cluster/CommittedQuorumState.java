@@ -29,6 +29,11 @@ public record CommittedQuorumState(
     images = Set.copyOf(images);
   }
 
+  CommittedQuorumState withVoters(Map<String, String> lists) {
+    return new CommittedQuorumState(
+        lists, isDynamic, images, defaultReplicationFactor, addsReplicasToExistingTopics);
+  }
+
   /** Returns whether Kafka nodes were added to the running cluster. */
   public boolean isScaledUp() {
     return isDynamic || addsReplicasToExistingTopics;

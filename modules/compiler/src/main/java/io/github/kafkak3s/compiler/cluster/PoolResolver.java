@@ -183,6 +183,10 @@ record PoolResolver(
         (!file.spec().value(KafkaSpec.BOOTSTRAP) || versions.detectsBootstrapAutomatically(release))
             && versions.has(Feature.QUORUM_GROWTH)
             && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
+    if (kept.isDynamic() && versions.has(Feature.GUARDED_EMPTY_DISKS)) {
+      return kept.withSafeVoterLists(
+          Located.withoutLocations(file.spec().value(KafkaSpec.REFORMAT)));
+    }
     return mayGrow ? kept.dynamicIfScalingUp(image) : kept;
   }
 

@@ -11,8 +11,13 @@ public record PreviousState(
     CommittedQuorumState quorum,
     CommittedPlacement placement,
     TopicHistory topics,
-    List<String> agentConfigMaps) {
+    List<String> agentConfigMaps,
+    AgentUse agentUse) {
   /** The state of a cluster that has no bundle yet. */
   public static final PreviousState NONE = new PreviousState(
-      CommittedQuorumState.NONE, CommittedPlacement.NONE, TopicHistory.NONE, List.of());
+      CommittedQuorumState.NONE,
+      CommittedPlacement.NONE,
+      TopicHistory.NONE,
+      List.of(),
+      AgentUse.NOT_RECORDED);
 }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.kafka.CommaList;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Voter;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,29 @@ record Quorum(
         && committedQuorum.images().contains(image)
         && release.isAtLeast(Threshold.QUORUM_UPGRADE);
     return new Quorum(controllers, committedQuorum, isDynamic || grows, release);
+  }
+
+  /**
+   * Returns the quorum without the voter list of a pod that may format an empty disk and lists only
+   * itself. Such a pod would elect itself, instead of joining the running cluster. Afterwards, the
+   * first controller gets that list back, because a lost cluster cannot form again without a list.
+   */
+  Quorum withSafeVoterLists(List<String> reformattedPods) {
+    Map<String, String> lists = new HashMap<>(committedQuorum.voters());
+    if (lists.isEmpty() && !controllers.isEmpty()) {
+      lists.put(podNameOf(controllers.get(0)), controllers.get(0).toString());
+    }
+    for (Voter controller : controllers) {
+      if (reformattedPods.contains(podNameOf(controller))) {
+        lists.computeIfPresent(
+            podNameOf(controller), (pod, list) -> list.contains(",") ? list : null);
+      }
+    }
+    return new Quorum(controllers, committedQuorum.withVoters(lists), isDynamic, release);
+  }
+
+  private static String podNameOf(Voter voter) {
+    return voter.host().substring(0, voter.host().indexOf('.'));
   }
 
   private Set<String> voterStrings() {

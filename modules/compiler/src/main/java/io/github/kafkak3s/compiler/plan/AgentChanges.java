@@ -15,6 +15,7 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -105,6 +106,9 @@ record AgentChanges(IndexedBundle before, IndexedBundle after) {
   private static Agent.State stateOf(Feature feature, KafkaNode node) {
     if (!isInDefaults(feature, node)) {
       return Agent.State.INACTIVE;
+    }
+    if (feature == Feature.PEER_ADDRESSES && StaleDnsAnswers.areUsedBy(node)) {
+      return Agent.State.ACTIVE;
     }
     // With "agent: false", the format script provides the features that do not need the agent.
     if (!feature.needsAgent()

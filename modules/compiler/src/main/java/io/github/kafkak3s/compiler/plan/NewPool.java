@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.plan;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -38,6 +39,12 @@ final class NewPool {
           .longValue(FLUSH_MESSAGES)
           .map(NewPool::describeSyncing)
           .ifPresent(details::add);
+      if (!VersionReader.hasAgent(set)) {
+        details.add(
+            Detail.of(
+                "format",
+                "after an unclean stop, deletes the indexes of segments with a zeroed time index, which Kafka rebuilds"));
+      }
     }
     return Change.named(Section.CLUSTER, Action.ADD, Subject.STATEFUL_SET, set.name(), details);
   }

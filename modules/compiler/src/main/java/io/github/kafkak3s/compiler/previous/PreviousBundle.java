@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.previous;
 
+import io.github.kafkak3s.compiler.cluster.AgentUse;
 import io.github.kafkak3s.compiler.cluster.CommittedTopics;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.PreviousState;
@@ -73,7 +74,8 @@ public record PreviousBundle(
             reader.readTopics(),
             new Memoized<>(() -> readParentTopics(committed, directory)),
             committed::isReverting),
-        agentConfigMaps(file, files));
+        agentConfigMaps(file, files),
+        readAgentUse(sets, configMaps));
     // A move to another namespace creates a new cluster, which has not been scaled up.
     if (state.quorum().isScaledUp() && !isInNamespaceOf(file, files)) {
       state = PreviousState.NONE;
@@ -81,6 +83,16 @@ public record PreviousBundle(
     OutputVersions versions =
         VersionReader.read(file.name(), files, sets, configMaps, committed.pool());
     return new PreviousBundle(files, setFiles, Optional.of(versions), state, accepted);
+  }
+
+  private static AgentUse readAgentUse(List<K8sObject> sets, List<K8sObject> configMaps) {
+    if (sets.stream().anyMatch(VersionReader::hasAgent)) {
+      return AgentUse.CURRENT;
+    }
+    boolean isRecorded = configMaps.stream()
+        .flatMap(map -> map.node().textAt("data", "format.policy").lines())
+        .anyMatch(AgentUse.POLICY_LINE::equals);
+    return isRecorded ? AgentUse.FORMER : AgentUse.NOT_RECORDED;
   }
 
   private static List<String> agentConfigMaps(KafkaFile file, BundleFiles files) {

@@ -33,7 +33,9 @@ final class ConfigMapRenderer {
     data.put(logging.key(), logging.text());
     data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
     data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster, pool));
-    if (cluster.probesWithKafkaTool(pool)) {
+    if (cluster.hasLiveReadinessScript()) {
+      data.put(InSyncScript.FILE_NAME, LiveReadinessRenderer.renderScript(cluster, pool));
+    } else if (cluster.probesWithKafkaTool(pool)) {
       data.put(InSyncScript.FILE_NAME, InSyncScriptRenderer.renderScript(cluster));
     }
     return createConfigMap(cluster, pool.configMapName(), data);

@@ -18,6 +18,7 @@ import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
+import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,9 @@ public final class Containers {
     List<String> options = new ArrayList<>();
     if (Probes.runsReadinessAgent(cluster, pool)) {
       options.add(Probes.readinessAgentJvmOption());
+    }
+    if (cluster.keepsStaleDnsAnswers()) {
+      options.add(StaleDnsAnswers.JVM_OPTION);
     }
     options.addAll(pool.jvmOptions());
     if (!options.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.cluster.AgentUse;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Listener;
@@ -106,8 +107,7 @@ public final class FormatScript {
       """.replace("@marker@", NewDiskProtection.MARKER_FILE);
 
   /** The shell expression that reads the node id from the properties file. */
-  private static final String NODE_ID_EXPRESSION =
-      "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
+  static final String NODE_ID_EXPRESSION = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
 
   /**
    * A grep pattern that matches the config of a Kafka node with a static voter list. Nodes without
@@ -122,6 +122,10 @@ public final class FormatScript {
 
   /** Returns the script for the nodes of a pool. */
   static String renderScript(Cluster cluster, Pool pool) {
+    if (cluster.has(Feature.GUARDED_EMPTY_DISKS)) {
+      String template = new UnmodifiedFormatScript(cluster, pool).template();
+      return fillPlaceholders(template + "\n" + SYNCED_COPY_SECTION, cluster, pool);
+    }
     boolean isSynced = cluster.has(Feature.SYNCED_FORMAT);
     String complete = isSynced ? " && [ ! -f \"$copy/.incomplete\" ]" : "";
     String start = EARLY_EXIT_SECTION.replace("@complete@", complete);
@@ -209,6 +213,10 @@ public final class FormatScript {
       for (String pod : new TreeSet<>(Located.withoutLocations(spec.value(KafkaSpec.REFORMAT)))) {
         policy.append("reformat=").append(pod).append('\n');
       }
+    }
+    if (cluster.has(Feature.GUARDED_EMPTY_DISKS)
+        && cluster.previous().agentUse() != AgentUse.NOT_RECORDED) {
+      policy.append(AgentUse.POLICY_LINE).append('\n');
     }
     if (guardsNewDisks(cluster, pool)) {
       int port = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).port();

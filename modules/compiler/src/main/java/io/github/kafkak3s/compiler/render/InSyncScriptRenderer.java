@@ -10,7 +10,9 @@ import java.util.List;
 /** Renders the readiness probe that needs no agent, because it runs a Kafka command-line tool. */
 public final class InSyncScriptRenderer {
   /** The timeout for the tool, which takes about 30 s on a busy single-board computer. */
-  private static final int TOOL_TIMEOUT_SECONDS = 50;
+  static final int TOOL_TIMEOUT_SECONDS = 50;
+
+  static final String PROCESS_STAT_FILE = "/proc/1/stat";
 
   private InSyncScriptRenderer() {}
 
@@ -24,14 +26,19 @@ public final class InSyncScriptRenderer {
   }
 
   public static String renderScript(Cluster cluster) {
+    return new InSyncScript(
+            MountPaths.CONFIG, MountPaths.TMP, PROCESS_STAT_FILE, topicsCommand(cluster))
+        .text();
+  }
+
+  /** Returns the {@code kafka-topics} command line for the inter-broker listener. */
+  static String topicsCommand(Cluster cluster) {
     String tool =
         "timeout " + TOOL_TIMEOUT_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
     // Use the inter-broker listener, which every broker has even during a listener change.
     boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
     String client =
         " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY);
-    return new InSyncScript(
-            MountPaths.CONFIG, MountPaths.TMP, "/proc/1/stat", tool + (isEncrypted ? client : ""))
-        .text();
+    return tool + (isEncrypted ? client : "");
   }
 }

@@ -3,6 +3,8 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodDNSConfig;
+import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -20,10 +22,12 @@ import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.ServiceMesh;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
 public final class PodTemplateRenderer {
@@ -146,10 +150,22 @@ public final class PodTemplateRenderer {
     SchedulingRenderer.applyPodFields(pool.spec().podFields(), spec);
     spec.setAdditionalProperty(
         SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
+    if (cluster.keepsStaleDnsAnswers()) {
+      spec.setDnsConfig(quickResolverConfig());
+    }
     spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
     spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
     spec.setVolumes(Volumes.kafkaPodVolumes(cluster, pool));
     return spec;
+  }
+
+  private static PodDNSConfig quickResolverConfig() {
+    PodDNSConfig config = new PodDNSConfig();
+    config.setOptions(new TreeMap<>(StaleDnsAnswers.RESOLVER_OPTIONS)
+        .entrySet().stream()
+            .map(option -> new PodDNSConfigOption(option.getKey(), option.getValue()))
+            .toList());
+    return config;
   }
 
   static PodSecurityContext podSecurityContext(long user) {

@@ -20,7 +20,7 @@ import java.util.List;
  * broker opens its replication port once the controllers have unfenced it, and a controller opens
  * its port regardless of quorum state. The readiness probe reads the status that the readiness
  * agent writes, and the liveness probe also checks the age of that status. Without the agent, a
- * script checks the readiness of brokers.
+ * script checks the readiness.
  */
 public final class Probes {
   /**
@@ -92,6 +92,9 @@ public final class Probes {
   }
 
   static Probe readinessProbe(Cluster cluster, Pool pool) {
+    if (cluster.hasLiveReadinessScript()) {
+      return LiveReadinessRenderer.renderProbe();
+    }
     if (cluster.probesWithKafkaTool(pool)) {
       return InSyncScriptRenderer.renderProbe();
     }

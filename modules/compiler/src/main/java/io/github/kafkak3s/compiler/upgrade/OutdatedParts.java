@@ -87,6 +87,8 @@ public record OutdatedParts(Cluster cluster) {
     return switch (feature) {
       case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES, DISK_LINEAGE -> nodes > 1;
       case CLOCK_AHEAD_GUARD, CLOCK_STEP_RESTART -> nodes > 1;
+      case LIVE_READINESS_SCRIPT, STALE_DNS_ANSWERS -> nodes > 1;
+      case GUARDED_EMPTY_DISKS -> cluster.brokers().size() > 1;
       case READINESS_AGENT -> cluster.has(Feature.IN_SYNC_READINESS);
       case READINESS_AGENT_IN_EVERY_POD -> cluster.brokers().size() < nodes;
       case PAUSE_BETWEEN_RESTARTS ->

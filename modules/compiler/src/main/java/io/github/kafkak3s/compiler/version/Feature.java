@@ -36,10 +36,10 @@ public enum Feature {
   READINESS_AGENT(agent(Level.READINESS_AGENT)
       .effect("The readiness probe no longer starts a JVM, and works with any number of topics.")
       .fixes(
-          "The readiness probe starts a JVM. Above about 6,000 topics, restarted brokers never become ready.")
+          "The readiness probe starts a JVM. Above about 3,000 topics, restarted brokers never become ready.")
       .providedBy(
           Scope.SEVERAL_BROKERS,
-          "Only a probe that starts a JVM can wait for in-sync replicas, and it fails above about 6,000 topics.",
+          "Only a probe that starts a JVM can wait for in-sync replicas, and its heap limits the number of topics.",
           AgentPart.READINESS)),
   FORMAT_GUARD(agent(Level.READINESS_AGENT)
       .effect(
@@ -265,6 +265,22 @@ public enum Feature {
           .effect(
               "The pod template has the agent's digest, so that an update of the agent reaches the pods.")),
 
+  LIVE_READINESS_SCRIPT(withoutAgent(Level.UNATTENDED_KAFKA)
+      .protects(Concern.AVAILABILITY)
+      .effect(
+          "A Kafka node becomes unready if it is isolated, its disk hangs, or its clock has stepped far back.")
+      .fixes("An isolated or hung Kafka node stays ready, so a drain can stop a second one.")),
+  STALE_DNS_ANSWERS(withoutAgent(Level.UNATTENDED_KAFKA)
+      .protects(Concern.AVAILABILITY)
+      .effect("With Java 21 or later, running Kafka nodes reach each other while DNS is down.")
+      .fixes("Losing the Kubernetes node that runs CoreDNS can stop all writes.")),
+  GUARDED_EMPTY_DISKS(withoutAgent(Level.UNATTENDED_KAFKA)
+      .protects(Concern.RECORDS)
+      .effect(
+          "With bootstrap: false, a broker with an empty disk waits until other brokers lead its partitions.")
+      .fixes(
+          "A broker that starts with an empty disk can erase the replicas of offline partitions.")),
+
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),
@@ -361,24 +377,37 @@ public enum Feature {
     OTHER
   }
 
+  private enum Mode {
+    BOTH,
+    AGENT,
+    NO_AGENT
+  }
+
   private record Row(
       Part part,
       Version since,
-      boolean needsAgent,
+      Mode mode,
       Concern concern,
       Optional<String> effect,
       Optional<String> bug,
       Optional<Protection> protection) {
     Row(Part part, Version since) {
-      this(part, since, false, Concern.OTHER, Optional.empty(), Optional.empty(), Optional.empty());
+      this(
+          part,
+          since,
+          Mode.BOTH,
+          Concern.OTHER,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     Row protects(Concern subject) {
-      return new Row(part, since, needsAgent, subject, effect, bug, protection);
+      return new Row(part, since, mode, subject, effect, bug, protection);
     }
 
     Row effect(String text) {
-      return new Row(part, since, needsAgent, concern, Optional.of(text), bug, protection);
+      return new Row(part, since, mode, concern, Optional.of(text), bug, protection);
     }
 
     /** Declares that the bug of the earlier versions returns if one of the parts is turned off. */
@@ -390,7 +419,7 @@ public enum Feature {
       return new Row(
           part,
           since,
-          needsAgent,
+          mode,
           concern,
           effect,
           bug,
@@ -398,7 +427,7 @@ public enum Feature {
     }
 
     Row fixes(String text) {
-      return new Row(part, since, needsAgent, concern, effect, Optional.of(text), protection);
+      return new Row(part, since, mode, concern, effect, Optional.of(text), protection);
     }
   }
 
@@ -414,10 +443,19 @@ public enum Feature {
 
   /** Starts the row of a feature of the Kafka pods that needs {@code node.jar}. */
   private static Row agent(Level since) {
+    return pods(since, Mode.AGENT);
+  }
+
+  /** Starts the row of a feature that only Kafka pods without the agent have. */
+  private static Row withoutAgent(Level since) {
+    return pods(since, Mode.NO_AGENT);
+  }
+
+  private static Row pods(Level since, Mode mode) {
     return new Row(
         Part.PODS,
         since,
-        true,
+        mode,
         Concern.OTHER,
         Optional.empty(),
         Optional.empty(),
@@ -467,7 +505,12 @@ public enum Feature {
   }
 
   public boolean needsAgent() {
-    return row.needsAgent();
+    return row.mode() == Mode.AGENT;
+  }
+
+  /** Returns whether the feature exists for a cluster with this value of {@code spec.agent}. */
+  public boolean appliesWithAgent(boolean hasAgent) {
+    return row.mode() != (hasAgent ? Mode.NO_AGENT : Mode.AGENT);
   }
 
   public Concern concern() {

@@ -34,9 +34,9 @@ public record OutputVersions(
     return !feature.isIn(of(feature.part()));
   }
 
-  /** Returns false for a feature that no upgrade would bring, because it needs the agent. */
+  /** Returns false for a feature that no upgrade would bring, because of {@link #hasAgent}. */
   public boolean allows(Feature feature) {
-    return hasAgent || !feature.needsAgent();
+    return feature.appliesWithAgent(hasAgent);
   }
 
   public OutputVersions withAgent(boolean isEnabled) {

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.lint.report;
 
 import io.github.kafkak3s.lint.proof.K3sDependencies;
+import io.github.kafkak3s.lint.proof.K3sDependencies.PeerAddresses;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Says what the loss of a K3s server or of CoreDNS costs a cluster that survives a lost node. */
@@ -9,8 +11,9 @@ record K3sCaveats(K3sDependencies k3s) {
 
   /** Returns the sentence that follows the summary. */
   String summary() {
-    String effect =
-        k3s.kafkaNeedsDns() ? "all writes can stop" : "clients may fail to resolve names";
+    String effect = k3s.peerAddresses() == PeerAddresses.NONE
+        ? "all writes can stop"
+        : "clients may fail to resolve names";
     return switch (k3s.servers()) {
       case ONE ->
         "While the only K3s server is down, no pod is replaced, and " + effect
@@ -27,6 +30,15 @@ record K3sCaveats(K3sDependencies k3s) {
 
   /** Returns the lines for {@code kafka-k3s.details}. */
   List<String> details() {
+    List<String> lines = new ArrayList<>(serverDetails());
+    if (k3s.peerAddresses() == PeerAddresses.JVM_CACHE) {
+      lines.add(
+          "while DNS is down, running Kafka nodes keep replicating, but clients and restarted Kafka nodes cannot resolve names");
+    }
+    return lines;
+  }
+
+  private List<String> serverDetails() {
     return switch (k3s.servers()) {
       case ONE -> withoutApiServer("the only K3s server is down");
       case TWO -> withoutApiServer("one of two K3s servers with embedded etcd is down");

@@ -27,7 +27,7 @@ record Shell(List<String> command, String path) {
     Path applets = Files.createDirectories(CaseFiles.forkDirectory("busybox"));
     for (String applet : List.of(
         "sh", "cp", "grep", "tee", "cat", "env", "sed", "tr", "tail", "ls", "timeout", "mkdir",
-        "rm", "sync")) {
+        "rm", "sync", "cut", "date", "seq", "stat", "touch")) {
       Path link = applets.resolve(applet);
       if (!Files.exists(link)) {
         Files.createSymbolicLink(link, Executables.find("busybox").orElseThrow());

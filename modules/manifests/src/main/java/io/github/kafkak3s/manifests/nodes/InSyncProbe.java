@@ -1,11 +1,15 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.manifests.start.ConfigFile;
+import io.github.kafkak3s.manifests.nodes.LiveReadinessScript.Check;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The readiness probe that keeps a generated pod unready until its replicas are in sync. A Java
- * agent in the broker writes the sync status to a file, and the probe reads that file.
+ * agent in the broker writes the sync status to a file, and the probe reads that file. Without the
+ * agent, the probe is {@link LiveReadinessScript} or the older {@link InSyncScript}.
  */
 public final class InSyncProbe {
   /** The status that {@code node.ReadinessAgent} writes when all replicas are in sync. */
@@ -44,30 +48,56 @@ public final class InSyncProbe {
 
   /** Returns whether the node's readiness probe is a generated probe that waits for replicas. */
   public static boolean isUsedBy(KafkaNode node) {
-    List<String> words = node.container().node().textsAt("readinessProbe", "exec", "command");
+    List<String> words = commandOf(node);
     return isAgentCommand(words)
         ? !node.agent().isAbsent()
-        : words.stream().anyMatch(word -> isInSyncScript(node, word));
+        : scriptsOf(node).anyMatch(InSyncScript::matches)
+            || scriptChecks(node).contains(Check.REPLICAS);
+  }
+
+  /** Returns whether the node's readiness probe fails once the node is cut off from the quorum. */
+  public static boolean detectsIsolation(KafkaNode node) {
+    List<String> words = commandOf(node);
+    if (isAgentCommand(words)) {
+      return !node.agent().isAbsent() && isLiveCommand(words);
+    }
+    return scriptChecks(node).contains(Check.METADATA);
+  }
+
+  private static boolean isLiveCommand(List<String> words) {
+    return statusFileOf(words).filter(file -> words.equals(liveCommand(file))).isPresent();
   }
 
   /** Returns whether a probe's command reads the file that the agent writes. */
   public static boolean isAgentCommand(List<String> words) {
+    return statusFileOf(words).filter(file -> words.equals(command(file))).isPresent()
+        || isLiveCommand(words);
+  }
+
+  private static Optional<String> statusFileOf(List<String> words) {
     if (words.size() != 3) {
-      return false;
+      return Optional.empty();
     }
     String line = words.get(2);
     int file = COMMAND_TEMPLATE.indexOf("%s");
     int end = line.indexOf(';');
-    if (end <= file) {
-      return false;
-    }
-    String path = line.substring(file, end);
-    return words.equals(command(path)) || words.equals(liveCommand(path));
+    return end <= file ? Optional.empty() : Optional.of(line.substring(file, end));
   }
 
-  private static boolean isInSyncScript(KafkaNode node, String path) {
-    ConfigFile file = node.resolvedPod().files().configs().get(path);
-    return file != null
-        && file.text().text().valueIfKnown().filter(InSyncScript::matches).isPresent();
+  private static List<String> commandOf(KafkaNode node) {
+    return node.container().node().textsAt("readinessProbe", "exec", "command");
+  }
+
+  private static List<Check> scriptChecks(KafkaNode node) {
+    return scriptsOf(node)
+        .flatMap(text -> LiveReadinessScript.checksOf(text).stream())
+        .toList();
+  }
+
+  private static Stream<String> scriptsOf(KafkaNode node) {
+    return commandOf(node).stream()
+        .map(node.resolvedPod().files().configs()::get)
+        .filter(Objects::nonNull)
+        .flatMap(file -> file.text().text().valueIfKnown().stream());
   }
 }

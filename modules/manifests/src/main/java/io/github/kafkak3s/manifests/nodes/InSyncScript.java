@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 
 /**
  * The readiness probe script that waits until a broker's replicas are in sync. Bundles generated
- * without the agent, or with defaults version 5, use it. The script needs {@code POD_NAME} and a
- * POSIX shell with {@code sed}, {@code grep}, {@code tr} and {@code tail}, which both supported
- * images provide.
+ * with defaults version 5, or with 15 and without the agent, use it. The script needs
+ * {@code POD_NAME} and a POSIX shell with {@code sed}, {@code grep}, {@code tr} and {@code tail},
+ * which both supported images provide.
  *
  * @param configDirectory the directory that contains {@code <pod>.properties}
  * @param scratchDirectory a writable directory

@@ -93,8 +93,8 @@ class RunbookPageTest {
   @Test
   void noPageHasCommandForAbsentAgent() throws IOException {
     ManifestModel cluster = cluster("without-agent");
-    Pattern agentCommand =
-        Pattern.compile("(?m)(ctl .*exec |^ +--).*(/tmp/(?!provision/|voter)|may-format).*");
+    Pattern agentCommand = Pattern.compile(
+        "(?m)(ctl .*exec |^ +--).*(/tmp/(?!provision/|voter|format-anyway)|may-format).*");
     List<String> found = new ArrayList<>();
     CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve("docs")).forEach((file, text) -> {
       String name = file.replace(".md", "");

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.brokers.local;
 
+import static io.github.kafkak3s.TextAssertions.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -101,6 +102,9 @@ class FormatScriptTest {
               .replace("/var/lib/kafka", disks.toString())
               .replace("/opt/kafka/bin/kafka-storage.sh", storage.toString())
               .replace("/opt/kafka/bin/kafka-run-class.sh", run.toString())
+              .replace("/opt/kafka/bin/kafka-topics.sh", run.toString())
+              .replace("/tmp/format-anyway", location.resolve("format-anyway").toString())
+              .replace("sleep 10", "exit 75")
               .replace("/dev/termination-log", message.toString()));
     }
 
@@ -350,10 +354,44 @@ class FormatScriptTest {
     }
   }
 
+  /** The fixture replaces the pause between two attempts with exit code 75. */
+  @ParameterizedTest
+  @MethodSource("shells")
+  void emptyBrokerWithoutAgentWaitsUntilOthersLeadItsPartitions(Shell shell) throws Exception {
+    Path answer = directory.resolve("partitions");
+    InitContainer init = new InitContainer(
+        shell, "without-agent", "4.3.1", "kafka-1", "echo \"$@\"", "cat '" + answer + "'");
+    Files.writeString(init.policy, BOOTSTRAP_DISABLED + "reformat=kafka-1\n");
+    init.writeToDisk("data-0", "bootstrap.checkpoint", new byte[0]);
+    String waits = "75 kafka-1 has an empty disk, and waits until ";
+    assertContains(waits + "another broker responds.", init.run());
+
+    String harmless = """
+        \tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 1,0,2\tIsr: 0,2\tElr: \tLastKnownElr:\s
+        \tTopic: only-here\tPartition: 0\tLeader: none\tReplicas: 1\tIsr: \tElr: 1
+        \tTopic: elsewhere\tPartition: 1\tLeader: none\tReplicas: 11,21\tIsr: 11
+        \tTopic: b\tPartition: 1\tLeader: 11\tReplicas: 11,1\tIsr: 11
+        """;
+    Files.writeString(answer, harmless + """
+        \tTopic: c\tPartition: 0\tLeader: none\tReplicas: 0,2,1\tIsr: \tElr: 1
+        \tTopic: c\tPartition: 1\tLeader: 1\tReplicas: 1,2\tIsr: 1
+        """);
+    assertContains(waits + "other brokers lead 2 of its partitions.", init.run());
+    Path permission = Files.createFile(init.script.resolveSibling("format-anyway"));
+    init.assertFormats();
+    Files.delete(permission);
+
+    Files.writeString(answer, harmless);
+    init.assertFormats();
+    Files.writeString(answer, "");
+    init.assertFormats();
+  }
+
   @ParameterizedTest
   @MethodSource("shells")
   void podWithoutAgentKeepsHoldsAndRemovesEvidence(Shell shell) throws Exception {
-    InitContainer init = new InitContainer(shell, "without-agent", "kafka-0", "echo \"$@\"");
+    InitContainer init = new InitContainer(shell, "formerly-with-agent", "kafka-0", "echo \"$@\"");
+    Files.writeString(init.policy, "bootstrap=true\n");
     List<Path> evidence = new ArrayList<>();
     for (String name : List.of("lineage", "last-report", "orders-0/was-in-sync")) {
       evidence.add(init.writeToDisk("data-0", name, new byte[0]));
@@ -374,7 +412,7 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void podThatStillHasAgentKeepsItsFilesAfterReboot(Shell shell) throws Exception {
-    InitContainer init = new InitContainer(shell, "without-agent", "kafka-0", "exit 9");
+    InitContainer init = new InitContainer(shell, "formerly-with-agent", "kafka-0", "exit 9");
     Path copy = Files.createDirectory(directory.resolve("copy"));
     Files.copy(init.properties, copy.resolve("kafka-0.properties"));
     init.writeToDisk("data-0", "meta.properties", new byte[0]);

@@ -1,0 +1,3 @@
+
+@storage-tool@ format --ignore-formatted \
+  --cluster-id=@cluster-id@@more@ --config "$config"

@@ -1,0 +1,146 @@
+package io.github.kafkak3s.compiler;
+
+import static io.github.kafkak3s.compiler.ReleasedProjects.addSpecFields;
+import static io.github.kafkak3s.compiler.ReleasedProjects.compileProject;
+import static io.github.kafkak3s.compiler.ReleasedProjects.editKafkaYaml;
+import static io.github.kafkak3s.compiler.ReleasedProjects.findingsOf;
+import static io.github.kafkak3s.compiler.ReleasedProjects.generate;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the scripts and voter lists of pods without the agent, over several commits. */
+class UnattendedPodsTest {
+  private static final String STATEFUL_SET = "kafka/kafka-statefulset.yaml";
+
+  @TempDir
+  private Path project;
+
+  @ParameterizedTest
+  @CsvSource({"500, true", "5000, true", "0, false", "60000, false"})
+  void probeWatchesMetadataOnlyIfIdleQuorumWrites(int interval, boolean isWatched)
+      throws IOException {
+    writeCluster("4.3.1", 3);
+    addSpecFields(project, "config: {metadata.max.idle.interval.ms: " + interval + "}");
+    assertEquals(isWatched, generateText().contains("has stored no metadata"));
+  }
+
+  @Test
+  void cleansUpOnlyAfterAgentHasRun() throws IOException {
+    writeCluster("4.3.1", 3);
+    assertFalse(generateText().contains("remove_agent_files"));
+    edit("agent: false", "agent: true");
+    generateText();
+    edit("agent: true", "agent: false");
+    String bundle = generateText();
+    assertTrue(bundle.contains("remove_agent_files"));
+    assertEquals(bundle, generateText());
+  }
+
+  @Test
+  void reformatRemovesVoterListOfFirstControllerWithoutRestart() throws IOException {
+    Map<String, String> scaled = scaleUp();
+    assertEquals(List.of("kafka-0"), podsThatElectThemselves());
+    assertTrue(scaled.toString().contains("would form a second cluster"));
+
+    addSpecFields(project, "reformat: [kafka-0]");
+    Map<String, String> reformatting = generate(project, UpgradeScope.NONE);
+    assertFalse(reformatting.toString().contains("controller.quorum.voters=0@"));
+    assertEquals(scaled.get(STATEFUL_SET), reformatting.get(STATEFUL_SET));
+    assertEquals(reformatting, generate(project, UpgradeScope.NONE));
+
+    edit("reformat: [kafka-0]", "reformat: [kafka-1]");
+    assertEquals(List.of("kafka-0"), podsThatElectThemselves());
+    edit("reformat: [kafka-1]", "");
+    assertEquals(scaled, generate(project, UpgradeScope.NONE));
+  }
+
+  @Test
+  void olderDefaultsRejectReformatOfFirstControllerUntilUpgraded() throws IOException {
+    String set = scaleUp().get(STATEFUL_SET);
+    Files.writeString(
+        project.resolve("deploy").resolve(STATEFUL_SET),
+        set.replace("defaults: \"16\"", "defaults: \"15\""));
+    addSpecFields(project, "reformat: [kafka-0]");
+    assertEquals(List.of("KK0021 ERROR"), findings());
+
+    edit("reformat: [kafka-0]", "");
+    generate(project, UpgradeScope.PROGRAMS_AND_PODS);
+    addSpecFields(project, "reformat: [kafka-0]");
+    assertEquals(List.of(), podsThatElectThemselves());
+  }
+
+  @Test
+  void rejectsReformatOfOnlyControllerDuringScaleUp() throws IOException {
+    prepareScaleUp("4.3.1");
+    addSpecFields(project, "reformat: [kafka-0]");
+    assertEquals(List.of("KK0021 ERROR"), findings());
+  }
+
+  @Test
+  void addingControllersNeedsAutoJoinOrAgent() throws IOException {
+    prepareScaleUp("4.1.2");
+    assertEquals(List.of("KK0021 ERROR"), findings());
+    edit("agent: false", "agent: true");
+    generateText();
+    edit("agent: true", "agent: false");
+    assertEquals(List.of("KK0021 ERROR"), findings());
+  }
+
+  private Map<String, String> scaleUp() throws IOException {
+    prepareScaleUp("4.3.1");
+    return generate(project, UpgradeScope.NONE);
+  }
+
+  private void prepareScaleUp(String version) throws IOException {
+    writeCluster(version, 1);
+    generateText();
+    edit("replicas: 1", "replicas: 3");
+    addSpecFields(project, "bootstrap: false");
+  }
+
+  private void writeCluster(String version, int replicas) throws IOException {
+    Files.writeString(project.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          version: %s
+          agent: false
+          nodePools:
+            kafka: {replicas: %s, storage: {size: 10Gi}}
+        """.formatted(version, replicas));
+  }
+
+  private void edit(String text, String replacement) throws IOException {
+    editKafkaYaml(project, file -> file.replace(text, replacement));
+  }
+
+  private String generateText() throws IOException {
+    return generate(project, UpgradeScope.NONE).toString();
+  }
+
+  private List<String> findings() throws IOException {
+    return findingsOf(project).stream()
+        .map(finding -> finding.rule().id() + " " + finding.severity().name())
+        .toList();
+  }
+
+  private List<String> podsThatElectThemselves() {
+    return compileProject(project).clusters().values().iterator().next().nodes().stream()
+        .filter(ClusterNode::isOnlyVoter)
+        .map(ClusterNode::podName)
+        .toList();
+  }
+}

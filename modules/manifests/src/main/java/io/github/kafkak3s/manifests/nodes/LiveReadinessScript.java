@@ -1,0 +1,100 @@
+package io.github.kafkak3s.manifests.nodes;
+
+import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The readiness probe of unmodified Kafka, which passes only for as long as the Kafka node works.
+ * It has the file name of {@link InSyncScript}, and also runs in a POSIX shell, because a pod with
+ * an older template can get it from the ConfigMap.
+ *
+ * @param checks the checks to include; {@link Check#VOLUMES} needs all others
+ * @param configDirectory the directory that contains {@code <pod>.properties}
+ * @param scratchDirectory a writable directory for the tool's logs
+ * @param stateDirectory a writable directory in memory, which a hung disk does not block
+ * @param processStatFile a file such as {@code /proc/1/stat}, whose 22nd field changes on every
+ *     restart
+ * @param topicsCommand the {@code kafka-topics} command line, including connection arguments
+ * @param heapMebibytes the maximum heap of {@code kafka-topics}
+ */
+public record LiveReadinessScript(
+    Set<Check> checks,
+    String configDirectory,
+    String scratchDirectory,
+    String stateDirectory,
+    String processStatFile,
+    String topicsCommand,
+    long heapMebibytes) {
+
+  /** The conditions of readiness. */
+  public enum Check {
+    /** The clock has not stepped far back since Kafka started. Every script has this check. */
+    CLOCK,
+    /** The metadata log grows. */
+    METADATA,
+    /** None of several volumes hangs. */
+    VOLUMES,
+    /** All replicas have been in sync since Kafka started, or since it last stopped working. */
+    REPLICAS
+  }
+
+  private record Section(Check check, String template) {
+    /** Parses the name of a check, followed by lines of the script. */
+    static Section parse(String text) {
+      String[] nameAndLines = text.split("\n", 2);
+      return new Section(Check.valueOf(nameAndLines[0]), nameAndLines[1]);
+    }
+
+    /** Matches any parameter values that are single words or simple command lines. */
+    String regex() {
+      return Stream.of(template.split("@[a-z]+@", -1))
+          .map(Pattern::quote)
+          .collect(Collectors.joining("[\\w ./=-]*"));
+    }
+  }
+
+  private static final List<Section> SECTIONS = Stream.of(
+          Resources.readText(LiveReadinessScript.class, "live-readiness.sh").split("#@ ", -1))
+      .skip(1)
+      .map(Section::parse)
+      .toList();
+
+  /** Has one group for each section. */
+  private static final Pattern PATTERN = Pattern.compile(
+      SECTIONS.stream().map(section -> "(" + section.regex() + ")?").collect(Collectors.joining()));
+
+  /** Returns the script with the parameters filled in. */
+  public String text() {
+    return SECTIONS.stream()
+        .filter(section -> checks.contains(section.check()))
+        .map(Section::template)
+        .collect(Collectors.joining())
+        .replace("@config@", configDirectory)
+        .replace("@tmp@", scratchDirectory)
+        .replace("@state@", stateDirectory)
+        .replace("@process@", processStatFile)
+        .replace("@topics@", topicsCommand)
+        .replace("@heap@", Long.toString(heapMebibytes));
+  }
+
+  /** Returns the checks of a script, or none if the text is not this script. */
+  static Set<Check> checksOf(String text) {
+    Matcher matcher = PATTERN.matcher(text);
+    if (!matcher.matches()) {
+      return Set.of();
+    }
+    Set<Check> checks = EnumSet.allOf(Check.class);
+    for (int i = 0; i < SECTIONS.size(); i++) {
+      if (matcher.group(i + 1) == null) {
+        checks.remove(SECTIONS.get(i).check());
+      }
+    }
+    return checks;
+  }
+}
