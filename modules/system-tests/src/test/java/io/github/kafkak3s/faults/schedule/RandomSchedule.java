@@ -51,10 +51,22 @@ final class RandomSchedule {
       maybeCommit();
       sleepUpTo(10);
       switch (random.nextInt(11)) {
-        case 0, 1 -> cutAllPower();
+        case 0, 1 -> {
+          if (has(Variant.NO_AGENT)) {
+            failOneNode();
+          } else {
+            cutAllPower();
+          }
+        }
         case 2 -> stepClock();
         case 3 -> breakPodNetwork();
-        case 4 -> damageDisk();
+        case 4 -> {
+          if (has(Variant.NO_AGENT)) {
+            loseDisk();
+          } else {
+            damageDisk();
+          }
+        }
         case 5 -> slowDownDisk();
         case 6 -> fillDisks();
         default -> failOneNode();
@@ -66,8 +78,8 @@ final class RandomSchedule {
         lines.add("await-in-sync all");
       }
     }
-    if (has(Variant.NO_SYNC)) {
-      loseUnsyncedWrites();
+    if (has(Variant.NO_SYNC) || has(Variant.NO_AGENT)) {
+      endWithPowerCut();
     }
   }
 
@@ -76,12 +88,13 @@ final class RandomSchedule {
     // Without the server, a pod that the rollout has just deleted is a second failed node.
     int node = pickNode(mayBeRolling);
     // Only the agent moves the partitions off a hung disk.
-    boolean resumesWrites = fault != Fault.HANG || !has(Variant.MANUAL_RECOVERY);
+    boolean resumesWrites =
+        fault != Fault.HANG || (!has(Variant.MANUAL_RECOVERY) && !has(Variant.NO_AGENT));
     if (!resumesWrites) {
       lines.add("no-promise");
     }
     lines.add(fault.keyword() + " " + node);
-    if (fault == Fault.POWER_CUT && random.nextBoolean()) {
+    if (fault == Fault.POWER_CUT && random.nextBoolean() && !has(Variant.NO_AGENT)) {
       lines.add("empty-disk " + node);
     }
     maybeCommit();
@@ -124,7 +137,7 @@ final class RandomSchedule {
   }
 
   private void bootAllNodes() {
-    if (has(Variant.MANUAL_RECOVERY)) {
+    if (has(Variant.MANUAL_RECOVERY) && !has(Variant.NO_AGENT)) {
       lines.addAll(List.of("no-promise", "repair all", "follow-advice touch /tmp/elect-leaders"));
     } else {
       lines.add("repair all");
@@ -132,9 +145,10 @@ final class RandomSchedule {
   }
 
   /** This incident comes last, because transactions and consumers may not recover by themselves. */
-  private void loseUnsyncedWrites() {
+  private void endWithPowerCut() {
     // The manual says "about its last 30 seconds".
-    lines.addAll(List.of("", "power-cut all", "allow-loss 60s"));
+    lines.addAll(
+        List.of("", "power-cut all", has(Variant.NO_SYNC) ? "allow-loss 60s" : "allow-loss 0s"));
     bootAllNodes();
     lines.add("verify");
   }
@@ -143,12 +157,54 @@ final class RandomSchedule {
     int node = pickNode(false);
     // The repair is a step back.
     String step = pick(List.of("+30d", "+1m", "+10m"));
+    if (has(Variant.NO_AGENT)) {
+      stepClockWithoutAgent(node, step);
+      return;
+    }
     lines.add("clock " + node + " " + step);
     sleepUpTo(30);
     lines.addAll(List.of("await-writes", "status", "repair " + node));
     if (has(Variant.MANUAL_RECOVERY) && !step.equals("+1m")) {
       // An administrator must restart Kafka after a step back of over 90 seconds.
       lines.add("kill " + node);
+    }
+  }
+
+  /** An administrator must restart Kafka after a step back, once status has named the clock. */
+  private void stepClockWithoutAgent(int node, String step) {
+    finishRollout();
+    // Nothing keeps a clock that is days ahead from deleting records.
+    lines.add("clock " + node + " " + step.replace("+30d", "+1h"));
+    sleepUpTo(30);
+    lines.addAll(List.of("await-writes", "status", "sleep 10s", "repair " + node));
+    if (!step.equals("+1m")) {
+      lines.addAll(List.of("status ~ clock", "kill " + node));
+    }
+  }
+
+  /** Replaces a disk with the steps of the manual for a cluster without the agent. */
+  private void loseDisk() {
+    finishRollout();
+    int node = pickNode(true);
+    String pod = (has(Variant.DEDICATED) ? "kafka-controllers-" : "kafka-") + (node - 1);
+    lines.addAll(List.of(
+        "power-cut " + node,
+        "empty-disk " + node,
+        "await-writes",
+        "repair " + node,
+        "status ~ reformat",
+        "sh echo '  reformat: [" + pod + "]' >>kafka.yaml",
+        "commit edits",
+        "await-in-sync all",
+        "commit revert"));
+    // Another revert would allow the formatting again.
+    commits.remove("revert");
+  }
+
+  private void finishRollout() {
+    if (mayBeRolling) {
+      lines.add("verify");
+      mayBeRolling = false;
     }
   }
 
@@ -168,13 +224,17 @@ final class RandomSchedule {
     lines.addAll(List.of("await-writes", "status", "repair " + node));
   }
 
-  /** Writes continue with one full disk, and are rejected with three. */
+  /** Writes continue with one full disk, and the agent rejects them with three. */
   private void fillDisks() {
     if (random.nextBoolean()) {
       int node = pickNode(false);
       lines.add("fill-disk " + node + " " + ALMOST_FULL);
       sleepUpTo(60);
       lines.addAll(List.of("await-writes", "status", "repair " + node));
+      return;
+    }
+    if (has(Variant.NO_AGENT)) {
+      lines.addAll(List.of("fill-disk all " + ALMOST_FULL, "await-writes", "status", "repair all"));
       return;
     }
     lines.addAll(List.of("fill-disk all " + ALMOST_FULL, "await-rejection"));
@@ -184,11 +244,8 @@ final class RandomSchedule {
   }
 
   private void damageDisk() {
-    if (mayBeRolling) {
-      // A repair needs all brokers, and a broker that stops cleanly does not recover its log.
-      lines.add("verify");
-      mayBeRolling = false;
-    }
+    // A repair needs all brokers, and a broker that stops cleanly does not recover its log.
+    finishRollout();
     int node = pickNode(false);
     String partition = "plain-" + random.nextInt(3);
     String damage = "damage " + node + " " + partition + " " + pick(List.of("value", "length"));

@@ -141,6 +141,23 @@ class ScheduleTest {
   }
 
   @Test
+  void onlyNewerSeedsDropTheAgentAndExpectNothingOfIt() throws IOException {
+    int withoutAgent = 0;
+    for (int i = 0; i < 100; i++) {
+      assertFalse(Schedule.load("seed-" + i).variants().contains(Variant.NO_AGENT));
+      Schedule schedule = Schedule.load("seed-" + (Seed.FIRST_SEED_WITHOUT_AGENT + i));
+      if (schedule.variants().contains(Variant.NO_AGENT)) {
+        withoutAgent++;
+        String text = schedule.text();
+        assertFalse(text.matches("(?s).*(/tmp/|damage|old-disk|rejection|\\+30d).*"), text);
+        assertFalse(text.matches("(?s).*hang .(\ncommit \\S+)?\nawait-writes.*"), text);
+        assertEquals(1, text.lines().filter("power-cut all"::equals).count(), text);
+      }
+    }
+    assertTrue(withoutAgent > 30 && withoutAgent < 70, withoutAgent + " seeds");
+  }
+
+  @Test
   void nameOverridesVariantsAndLengthOfSeed() throws IOException {
     Schedule schedule = Schedule.load("seed-7+two-replicas+dedicated+1-incident");
     assertEquals(Set.of(Variant.TWO_REPLICAS, Variant.DEDICATED), schedule.variants());

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** The inputs of a random schedule. */
 record Seed(long number, Set<Variant> variants, int incidents) {
+  /** Lower seeds always have the agent, so that their recorded schedules can be replayed. */
+  static final int FIRST_SEED_WITHOUT_AGENT = 2000;
+
   private static final int DEFAULT_INCIDENTS = 6;
   private static final Pattern NAME = Pattern.compile("seed-([0-9]{1,18})((?:\\+[a-z0-9-]+)*)");
   private static final Pattern INCIDENTS = Pattern.compile("([1-9][0-9]?)-incidents?");
@@ -53,6 +56,11 @@ record Seed(long number, Set<Variant> variants, int incidents) {
       if (random.nextInt(3) == 0) {
         variants.add(variant);
       }
+    }
+    if (number >= FIRST_SEED_WITHOUT_AGENT && random.nextBoolean()) {
+      variants.add(Variant.NO_AGENT);
+      // That variant turns off a part of the agent.
+      variants.remove(Variant.MANUAL_RECOVERY);
     }
     return variants;
   }

@@ -25,7 +25,7 @@ public enum Variant {
   /** The cluster has {@code agent: false}, and gets {@code bootstrap: false} once it has formed. */
   NO_AGENT;
 
-  /** The variants that a seed chooses from. Most disk faults do not hit a shared disk. */
+  /** The variants that every seed chooses from. Most disk faults do not hit a shared disk. */
   static final List<Variant> RANDOM =
       List.of(NO_SYNC, MANUAL_RECOVERY, TWO_DISKS, DEDICATED, TWO_REPLICAS);
 
