@@ -80,7 +80,10 @@ record KafkaProcess(Lab lab, int node, Path process, Properties config) {
     try {
       if (!Files.exists(report)) {
         String startTime = Files.readString(process.resolve("stat")).split(" ", -1)[21];
-        return Files.readString(report.resolveSibling("in-sync")).strip().equals(startTime);
+        String marker = hasRole("broker") ? "in-sync." : "latest-time.";
+        // Defaults version 15 has the second file.
+        return Files.exists(process.resolve("root/dev/shm/" + marker + startTime))
+            || Files.readString(report.resolveSibling("in-sync")).strip().equals(startTime);
       }
       return Files.getLastModifiedTime(report).toMillis() > time
           && Files.readString(report).strip().equals("in sync");
