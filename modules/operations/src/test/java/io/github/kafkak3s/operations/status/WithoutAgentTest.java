@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.problem.Trait;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -102,6 +105,17 @@ class WithoutAgentTest {
             .toList());
     assertTrue(lines.stream().anyMatch(each -> each.contains(line)), lines::toString);
     assertFalse(status.summary().contains("Not checked"), status.summary());
+  }
+
+  @Test
+  void replicationNeedsDnsOnlyWithOlderDefaults() throws Exception {
+    Path released = CaseFiles.repositoryRoot()
+        .resolve("modules/compiler/src/test/resources/released/unmodified-kafka/deploy");
+
+    assertTrue(
+        CommittedManifests.find(released, "deploy", new Findings()).get(0).replicationNeedsDns());
+    assertFalse(SimulatedStates.loadCommittedManifests(OFF).replicationNeedsDns());
+    assertFalse(SimulatedStates.loadCommittedManifests(ON).replicationNeedsDns());
   }
 
   /** The pods have started at 1797791651. */

@@ -13,6 +13,7 @@ import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.nio.file.Path;
@@ -259,6 +260,7 @@ public record CommittedManifests(ManifestModel bundle) {
 
   /** Returns whether running Kafka nodes need DNS to reach each other. */
   public boolean replicationNeedsDns() {
-    return !Agent.runsOnAll(nodes(), AgentPart.PEER_ADDRESSES);
+    return !Agent.runsOnAll(nodes(), AgentPart.PEER_ADDRESSES)
+        && !nodes().stream().allMatch(StaleDnsAnswers::areUsedBy);
   }
 }
