@@ -23,6 +23,9 @@ class SecurityPropertiesTest {
       ssl.enabled.protocols: [TLSv1.2, TLSv1.3]
       ssl.enabled.protocols: TLSv1.3, ssl.cipher.suites: TLS_AES_256_GCM_SHA384
       ssl.cipher.suites: TLS_AES_256_GCM_SHA384
+      ssl.cipher.suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, TLS_AES_128_GCM_SHA256]
+      ssl.enabled.protocols: TLSv1.2, ssl.cipher.suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384]
+      ssl.protocol: TLSv1.2
       ssl.protocol: TLSv1.3, ssl.secure.random.implementation: DRBG
       sasl.server.max.receive.size: 65536, sasl.login.read.timeout.ms: 5000
       listener.name.apps.ssl.enabled.protocols: TLSv1.3
@@ -37,6 +40,14 @@ class SecurityPropertiesTest {
       ssl.enabled.protocols: TLSv1.1 | KK3009 | TLS version
       ssl.cipher.suites: ECDHE-RSA-AES256-GCM-SHA384 | KK3009 | cipher suite
       ssl.enabled.protocols: TLSv1.2, listener.name.apps.ssl.cipher.suites: TLS_AES_256_GCM_SHA384 | KK3009 | enabled TLS versions
+      ssl.enabled.protocols: TLSv1.2, ssl.cipher.suites: [TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256] | KK3009 | ECDSA key
+      listener.name.apps.ssl.cipher.suites: TLS_DHE_RSA_WITH_AES_256_GCM_SHA384 | KK3009 | ECDSA key
+      ssl.enabled.protocols: TLSv1.2, ssl.cipher.suites: [TLS_RSA_WITH_AES_256_GCM_SHA384, TLS_AES_256_GCM_SHA384] | KK3009 | ECDSA key
+      ssl.cipher.suites: TLS_AES_256_GCM_SHA_384 | KK3009 | "TLS_AES_256_GCM_SHA_384", which Java does not know
+      ssl.cipher.suites: [TLS_AES_256_GCM_SHA384, TLS_AES_128_GCM_SHA384] | KK3009 | "TLS_AES_128_GCM_SHA384"
+      ssl.protocol: TLSv1.2, ssl.enabled.protocols: TLSv1.3 | KK3009 | allows only TLSv1.3
+      ssl.protocol: TLSv1.2, listener.name.apps.ssl.enabled.protocols: TLSv1.3 | KK3009 | allows only TLSv1.3
+      ssl.protocol: TLS1.3 | KK3009 | TLS version
       ssl.enabled.protocol: TLSv1.3 | KK3008 | ssl.enabled.protocol
       listener.name.other.ssl.enabled.protocols: TLSv1.3 | KK3008 | no listener
       ssl.principal.mapping.rules: DEFAULT | KK0007 | ACLs

@@ -3,61 +3,164 @@ package io.github.kafkak3s.compiler.cluster;
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.ListenerOption;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 
 /**
  * Rejects TLS versions and cipher suites with which no handshake can succeed. Kafka's config
- * definitions accept any text for them.
+ * definitions accept any text for them, but a broker tries a handshake with itself at startup, and
+ * exits if it fails.
  *
  * @param config the properties of the same {@code config} map
  */
-record TlsAlgorithmChecks(Map<String, String> config, Findings findings) {
+record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, Findings findings) {
+
+  private static final String CONTEXT_PROTOCOL = "ssl.protocol";
   private static final String PROTOCOLS = "ssl.enabled.protocols";
   private static final String CIPHER_SUITES = "ssl.cipher.suites";
+  private static final String PROVIDER = "ssl.provider";
   private static final String TLS_12 = "TLSv1.2";
   private static final String TLS_13 = "TLSv1.3";
   private static final Set<String> KNOWN_PROTOCOLS = Set.of("TLSv1", "TLSv1.1", TLS_12, TLS_13);
 
+  /** The names of {@link SSLContext} that enable TLS 1.2 or later. Java ignores their case. */
+  private static final List<String> USABLE_CONTEXTS = List.of(TLS_13, TLS_12, "TLS", "SSL");
+
   void check(String name, Option option) {
     String property = ListenerOption.parse(name).map(ListenerOption::option).orElse(name);
-    if (property.equals(PROTOCOLS)) {
-      checkProtocols(name, option);
-    } else if (property.equals(CIPHER_SUITES)) {
-      checkCipherSuites(name, option);
+    String prefix = name.substring(0, name.length() - property.length());
+    switch (property) {
+      case PROTOCOLS -> checkProtocols(prefix, option);
+      case CIPHER_SUITES -> checkCipherSuites(prefix, option);
+      case CONTEXT_PROTOCOL -> checkContextProtocol(prefix, option);
+      default -> {}
     }
   }
 
-  private void checkProtocols(String name, Option option) {
+  private void checkProtocols(String prefix, Option option) {
     List<String> protocols = itemsOf(option.text());
     boolean isUsable = protocols.contains(TLS_12) || protocols.contains(TLS_13);
     if (!protocols.isEmpty() && !(isUsable && KNOWN_PROTOCOLS.containsAll(protocols))) {
       report(
           option,
-          name + " names a TLS version that Java does not offer",
+          prefix + PROTOCOLS + " names a TLS version that Java does not offer",
           "list TLSv1.3, TLSv1.2 or both");
+    } else if (!prefix.isEmpty() && !config.containsKey(prefix + CONTEXT_PROTOCOL)) {
+      checkContextOffersEnabledVersion(prefix, option);
     }
   }
 
-  private void checkCipherSuites(String name, Option option) {
-    List<String> suites = itemsOf(option.text());
-    List<String> protocols = itemsOf(config.getOrDefault(
-        name.replace(CIPHER_SUITES, PROTOCOLS), config.getOrDefault(PROTOCOLS, "")));
-    if (!suites.stream().allMatch(suite -> suite.matches("(TLS|SSL)_\\w+"))) {
+  private void checkContextProtocol(String prefix, Option option) {
+    if (itemsOf(option.text()).isEmpty() || hasOwnProvider(prefix)) {
+      return;
+    }
+    if (USABLE_CONTEXTS.stream().noneMatch(option.text().strip()::equalsIgnoreCase)) {
       report(
           option,
-          name + " names a cipher suite that Java does not know",
+          prefix + CONTEXT_PROTOCOL + " names a TLS version that Java does not offer",
+          "remove %s%s, and select versions with %s"
+              .formatted(prefix, CONTEXT_PROTOCOL, PROTOCOLS));
+    } else {
+      checkContextOffersEnabledVersion(prefix, option);
+    }
+  }
+
+  /** The default cipher suites of a TLS 1.2 context include none for TLS 1.3. */
+  private void checkContextOffersEnabledVersion(String prefix, Option option) {
+    List<String> protocols = itemsOf(valueOf(prefix, PROTOCOLS));
+    if (valueOf(prefix, CONTEXT_PROTOCOL).strip().equalsIgnoreCase(TLS_12)
+        && valueOf(prefix, CIPHER_SUITES).isBlank()
+        && protocols.contains(TLS_13)
+        && !protocols.contains(TLS_12)) {
+      report(
+          option,
+          "%s is TLSv1.2, but %s allows only TLSv1.3".formatted(CONTEXT_PROTOCOL, PROTOCOLS),
+          "set %s%s to TLSv1.3, which is Kafka's default".formatted(prefix, CONTEXT_PROTOCOL));
+    }
+  }
+
+  private void checkCipherSuites(String prefix, Option option) {
+    String name = prefix + CIPHER_SUITES;
+    List<String> suites = itemsOf(option.text());
+    if (suites.isEmpty()) {
+      return;
+    }
+    List<String> protocols = itemsOf(valueOf(prefix, PROTOCOLS));
+    List<String> enabled = suites.stream()
+        .filter(suite -> protocols.isEmpty() || protocols.contains(protocolOf(suite)))
+        .toList();
+    Optional<String> unknown = hasOwnProvider(prefix) ? Optional.empty() : findUnknownSuite(suites);
+    if (unknown.isPresent()) {
+      report(
+          option,
+          "%s names the cipher suite %s, which Java does not know"
+              .formatted(name, Texts.quote(unknown.get())),
           "use the IANA names, such as TLS_AES_256_GCM_SHA384");
-    } else if (!suites.isEmpty()
-        && !protocols.isEmpty()
-        && suites.stream().map(TlsAlgorithmChecks::protocolOf).noneMatch(protocols::contains)) {
+    } else if (enabled.isEmpty()) {
       report(
           option,
           name + " has no cipher suite for the enabled TLS versions",
           "add a suite for an enabled version. Only the names for TLS 1.2 contain _WITH_");
+    } else if (usesClusterKey(prefix)
+        && enabled.stream().noneMatch(TlsAlgorithmChecks::fitsEcKey)) {
+      report(
+          option,
+          name + " has no usable cipher suite for the brokers' ECDSA key",
+          "add TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384 to the list");
     }
+  }
+
+  /** Returns whether a listener with the prefix, or any listener, has the cluster's certificate. */
+  private boolean usesClusterKey(String prefix) {
+    return listeners.stream()
+        .filter(listener -> {
+          String own = ListenerOption.prefix(listener.name());
+          return prefix.isEmpty() ? !config.containsKey(own + CIPHER_SUITES) : own.equals(prefix);
+        })
+        .anyMatch(listener -> listener.isEncrypted()
+            && listener.exposure().flatMap(Exposure::certificate).isEmpty());
+  }
+
+  /** Java disables the ECDSA suites with other ciphers, such as RC4, or with static ECDH. */
+  private static boolean fitsEcKey(String suite) {
+    return suite.matches("TLS_(ECDHE_ECDSA_WITH_)?(AES|CHACHA20)_\\w+");
+  }
+
+  /** Passes the names to Java as Kafka does. This also accepts suites that Java has disabled. */
+  private static Optional<String> findUnknownSuite(List<String> suites) {
+    SSLEngine engine;
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[0], null);
+      engine = context.createSSLEngine();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java runtime supports TLS", e);
+    }
+    for (String suite : suites) {
+      try {
+        engine.setEnabledCipherSuites(new String[] {suite});
+      } catch (IllegalArgumentException unknown) {
+        return Optional.of(suite);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasOwnProvider(String prefix) {
+    return !valueOf(prefix, PROVIDER).isBlank();
+  }
+
+  /** Returns a listener's own value, or else the common value, or else an empty string. */
+  private String valueOf(String prefix, String property) {
+    return config.getOrDefault(prefix + property, config.getOrDefault(property, ""));
   }
 
   private static String protocolOf(String suite) {
