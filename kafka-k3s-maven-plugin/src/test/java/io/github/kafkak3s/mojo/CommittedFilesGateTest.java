@@ -140,6 +140,7 @@ class CommittedFilesGateTest extends ScriptedGitCases {
     commitTeams("");
     String flux =
         "{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: a}, spec: {sourceRef: {}, path: %s, patches: [{patch: x}]}}";
+    shell(".", "git config submodule.recurse true; git config color.ui always");
     write("apps/other.yaml", flux.formatted("./other/deploy/kafka"));
     write("apps/kafka.yaml", flux.formatted("./deploy/kafka"));
     runGoal(lint)

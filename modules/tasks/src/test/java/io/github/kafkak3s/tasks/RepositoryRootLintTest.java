@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lints generated bundles from the root of their repository, without the facts of kafka.yaml. */
@@ -142,5 +143,42 @@ class RepositoryRootLintTest {
         findings.stream().map(finding -> finding.rule().id()).sorted().toList());
     usual.forEach(added::remove);
     assertEquals(rules, String.join(" ", added), findings::toString);
+  }
+
+  /** Flux and Argo CD append their patches to the kustomization at their path, and to no other. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      Flux | deploy/kafka | replicas: [{name: kafka, count: 1}] | /spec/replicas | 3 | KK3006 | true
+      Argo CD | deploy/kafka | replicas: [{name: kafka, count: 1}] | /spec/replicas | 3 | KK3006 | true
+      Flux | deploy | replicas: [{name: kafka, count: 1}] | /spec/replicas | 3 | KK3006 | false
+      Flux | deploy/kafka | replicas: [{name: kafka, count: 3}] | /spec/replicas | 1 | KK3006 | false
+      Flux | deploy/kafka | namespace: kafka | /spec/replicas | 1 | KK3006 | true
+      Flux | deploy/kafka | namespace: kafka | /metadata/namespace | other | KK1002 | false
+      """)
+  void appliesDeployerPatchesBeforeTheOtherFieldsOfTheKustomization(
+      String tool,
+      String path,
+      String field,
+      String pointer,
+      String value,
+      String rule,
+      boolean isReported)
+      throws IOException {
+    generate(CaseFiles.groupDirectory("bundles").resolve("smallest"), root);
+    Path kustomization = root.resolve("deploy/kafka/kustomization.yaml");
+    Files.writeString(kustomization, Files.readString(kustomization) + field + "\n");
+    String patches =
+        "patches: [{target: {kind: StatefulSet}, patch: '- {op: add, path: %s, value: %s}'}]"
+            .formatted(pointer, value);
+    Files.writeString(
+        Files.createDirectory(root.resolve("apps")).resolve("kafka.yaml"),
+        tool.equals("Flux")
+            ? FLUX.formatted("kafka", path, patches)
+            : ARGO_CD.formatted("Application", source("kustomize: {" + patches + "}")));
+    List<Finding> findings = lint(root);
+    assertEquals(
+        isReported,
+        findings.stream().anyMatch(finding -> finding.rule().id().equals(rule)),
+        findings::toString);
   }
 }

@@ -15,6 +15,7 @@ import io.github.kafkak3s.manifests.kustomize.KustomizeBuild;
 import io.github.kafkak3s.manifests.kustomize.KustomizeFiles;
 import io.github.kafkak3s.manifests.kustomize.KustomizeInputFiles;
 import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome;
+import io.github.kafkak3s.manifests.kustomize.KustomizeSources;
 import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
  * @param objects the Kubernetes objects, in file and line order
  * @param otherDocuments the YAML documents that are not Kubernetes objects
  * @param kustomizations the kustomizations that define which files are included
+ * @param kustomizeSources the inputs of the Kustomize build; empty without a kustomization
  * @param kustomizeOutcome the result of evaluating the kustomizations
  * @param importedFiles the content of files in other bundles that contribute objects, by file name
  * @param siblings the bundles of the directory tree that this set is part of
@@ -53,6 +55,7 @@ public record ManifestSet(
     List<K8sObject> objects,
     List<YamlNode> otherDocuments,
     List<K8sObject> kustomizations,
+    Optional<KustomizeSources> kustomizeSources,
     KustomizeOutcome kustomizeOutcome,
     SortedMap<String, String> importedFiles,
     SiblingBundles siblings,
@@ -106,6 +109,7 @@ public record ManifestSet(
       }
       objects.put(file.getKey(), ofFile);
     }
+    Optional<KustomizeSources> sources = Optional.empty();
     KustomizeOutcome kustomized = KustomizeOutcome.EMPTY;
     List<K8sObject> applied = new ArrayList<>();
     if (kustomizations.isEmpty()) {
@@ -125,15 +129,12 @@ public record ManifestSet(
           object -> !taken.contains(file) && ToolConfigDetector.isToolConfig(object)));
       objects.keySet().removeAll(helping);
       otherDocuments.removeIf(stray -> helping.contains(stray.file()));
-      KustomizeBuild.Result built =
-          new KustomizeBuild(objects, listedFiles, kustomizations).build(directory, taken);
+      sources =
+          Optional.of(new KustomizeSources(directory, objects, listedFiles, kustomizations, taken));
+      KustomizeBuild.Result built = sources.get().build(Optional.empty());
       applied.addAll(built.objects());
       kustomized = built.outcome();
     }
-    Set<String> ids = new HashSet<>();
-    applied.forEach(
-        object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
-    applied.removeIf(object -> isOwnedByController(object, ids));
     SortedMap<String, String> texts = new TreeMap<>(listedFiles.texts());
     // Keep the source files of generated ConfigMaps, because findings and suppression comments
     // refer to them.
@@ -149,13 +150,21 @@ public record ManifestSet(
     return new ManifestSet(
         directory,
         texts,
-        applied,
+        withoutControlledObjects(applied),
         otherDocuments,
         kustomizations,
+        sources,
         kustomized,
         new TreeMap<>(),
         SiblingBundles.NONE,
         StrimziSiblings.NONE);
+  }
+
+  private static List<K8sObject> withoutControlledObjects(List<K8sObject> objects) {
+    Set<String> ids = new HashSet<>();
+    objects.forEach(
+        object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
+    return objects.stream().filter(object -> !isOwnedByController(object, ids)).toList();
   }
 
   /**
@@ -237,13 +246,40 @@ public record ManifestSet(
 
   /**
    * Returns a copy with the inline patches of a Flux Kustomization or Argo CD Application applied.
+   * Both append their patches to the kustomization at their path, so its {@code replicas},
+   * {@code images} and name prefixes apply afterwards. Returns an equal set if nothing changes.
    */
   ManifestSet patchedBy(GitOpsDeployer deployer) {
-    return deployer
-        .inlinePatches()
-        .map(patches -> DeployerPatches.apply(patches, objects, kustomizeOutcome))
-        .map(result -> copyWith(result.objects(), result.outcome(), importedFiles))
-        .orElse(this);
+    Optional<YamlMap.Entry> patches = deployer.inlinePatches();
+    if (patches.isEmpty()) {
+      return this;
+    }
+    Optional<KustomizeSources> extended = kustomizeSources.filter(
+        sources -> sources.hasRootKustomization() && deployer.mayPointTo(directory));
+    if (extended.isEmpty()) {
+      KustomizeBuild.Result result =
+          DeployerPatches.apply(patches.get(), objects, kustomizeOutcome);
+      return copyWith(result.objects(), result.outcome(), importedFiles);
+    }
+    KustomizeBuild.Result result = extended.get().build(patches);
+    ManifestSet rebuilt =
+        copyWith(withoutControlledObjects(result.objects()), result.outcome(), importedFiles);
+    return rebuilt.hasSameBuildResult(this) ? this : rebuilt;
+  }
+
+  /** Compares by content, because each build creates new instances of the objects it changes. */
+  private boolean hasSameBuildResult(ManifestSet other) {
+    return objectTrees().equals(other.objectTrees())
+        && kustomizeOutcome.problems().equals(other.kustomizeOutcome.problems())
+        && kustomizeOutcome.unresolved().equals(other.kustomizeOutcome.unresolved())
+        && kustomizeOutcome.unmatchedPatches().size()
+            == other.kustomizeOutcome.unmatchedPatches().size();
+  }
+
+  private List<Object> objectTrees() {
+    return objects.stream()
+        .map(object -> YamlTrees.toOrderedTree(object.node()))
+        .toList();
   }
 
   /** Returns a copy that has the given objects instead of its own. */
@@ -278,6 +314,7 @@ public record ManifestSet(
         newObjects,
         otherDocuments,
         kustomizations,
+        kustomizeSources,
         buildResult,
         newSharedFiles,
         siblings,
@@ -291,6 +328,7 @@ public record ManifestSet(
         objects,
         otherDocuments,
         kustomizations,
+        kustomizeSources,
         kustomizeOutcome,
         importedFiles,
         bundles,

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,15 +19,13 @@ public final class DeployerPatches {
   private DeployerPatches() {}
 
   /**
-   * Returns the patched objects.
+   * Returns the objects with the patches applied after any kustomization of their own.
    *
    * @param outcome the outcome of the directory's own kustomization, which the result extends
    */
   public static KustomizeBuild.Result apply(
       YamlMap.Entry patches, List<K8sObject> objects, KustomizeOutcome outcome) {
     Layer layer = new Layer(new BuildDiagnostics(BUDGET));
-    // The target of a patch can be in another directory below the deployer's path.
-    layer.isIncomplete = true;
     layer.notes.problems.addAll(outcome.problems());
     layer.notes.unresolved.addAll(outcome.unresolved());
     layer.notes.external.putAll(outcome.externalSources());
@@ -42,9 +41,17 @@ public final class DeployerPatches {
       resource.isUnknown = true;
       layer.resources.add(resource);
     }
+    applyTo(layer, patches);
+    return KustomizeBuild.buildResult(layer.resources, outcome.unlistedObjects(), layer.notes);
+  }
+
+  static void applyTo(Layer layer, YamlMap.Entry patches) {
+    boolean wasIncomplete = layer.isIncomplete;
+    // The target of a patch can be in another directory below the deployer's path.
+    layer.isIncomplete = true;
     YamlMap fields = new KustomizationSchema(layer.notes, false)
         .validateKustomization(patches.key().emptyMap().withEntry(patches.key(), patches.value()));
-    new KustomizeTransformers(layer, NO_FILES, new K8sObject(fields)).apply();
-    return KustomizeBuild.buildResult(layer.resources, outcome.unlistedObjects(), layer.notes);
+    new KustomizeTransformers(layer, NO_FILES, new K8sObject(fields)).apply(Optional.empty());
+    layer.isIncomplete = wasIncomplete;
   }
 }

@@ -10,12 +10,12 @@ import io.github.kafkak3s.manifests.kustomize.KustomizeOutcome.BuildEffect;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -30,6 +30,8 @@ public final class KustomizeBuild {
   private static final int COST_PER_KUSTOMIZATION = 20;
   private static final String LOCAL_CONFIG_ANNOTATION = "config.kubernetes.io/local-config";
 
+  private final KustomizeSources sources;
+  private final Optional<YamlMap.Entry> deployerPatches;
   private final Map<String, List<K8sObject>> objects;
   private final KustomizeInputFiles files;
   private final Map<String, K8sObject> kustomizations = new TreeMap<>();
@@ -46,17 +48,11 @@ public final class KustomizeBuild {
    */
   public record Result(List<K8sObject> objects, KustomizeOutcome outcome) {}
 
-  /**
-   * Prepares a build.
-   *
-   * @param objects the objects of each file, excluding patches
-   */
-  public KustomizeBuild(
-      Map<String, List<K8sObject>> objects,
-      KustomizeInputFiles files,
-      Collection<K8sObject> allKustomizations) {
-    this.objects = objects;
-    this.files = files;
+  KustomizeBuild(KustomizeSources sources, Optional<YamlMap.Entry> deployerPatches) {
+    this.sources = sources;
+    this.deployerPatches = deployerPatches;
+    this.objects = sources.objects();
+    this.files = sources.files();
     // Limit the size of the output to a few times the input, so that a hostile file cannot exhaust
     // memory.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
@@ -64,7 +60,7 @@ public final class KustomizeBuild {
             .mapToLong(bytes -> bytes.length)
             .sum();
     this.notes = new BuildDiagnostics(4 * size + 100_000);
-    for (K8sObject each : allKustomizations) {
+    for (K8sObject each : sources.kustomizations()) {
       K8sObject other = kustomizations.get(directory(each));
       boolean isRead = FileNames.isKustomization(each.file());
       if (other == null || isRead && !FileNames.isKustomization(other.file())) {
@@ -85,12 +81,10 @@ public final class KustomizeBuild {
     return FileNames.parentDirectory(kustomization.file());
   }
 
-  /**
-   * Builds every root kustomization, starting with the one in {@code directory}.
-   *
-   * @param includedPaths the files and directories that kustomizations include
-   */
-  public Result build(String directory, Set<String> includedPaths) {
+  /** Builds every root kustomization, starting with the one in the directory of the sources. */
+  Result build() {
+    String directory = sources.directory();
+    Set<String> includedPaths = sources.includedPaths();
     List<K8sObject> roots = new ArrayList<>(kustomizations.values());
     // Sort included kustomizations last, so that they are built as roots only if they form a cycle
     // and no other root has built them.
@@ -158,7 +152,9 @@ public final class KustomizeBuild {
       includeResource(directory, (YamlScalar) path, false, layer);
     }
     rejectDuplicates(layer);
-    if (!KustomizationSchema.onlyListsResources(fields)) {
+    Optional<YamlMap.Entry> appended = deployerPatches.filter(
+        patches -> open.size() == 1 && directory.equals(sources.directory()));
+    if (appended.isPresent() || !KustomizationSchema.onlyListsResources(fields)) {
       for (YamlNode path : fields.itemsAt("configurations")) {
         new KustomizationSchema(notes, true)
             .validateDocuments("configuration", files.documents(layer, directory, path, false))
@@ -168,7 +164,7 @@ public final class KustomizeBuild {
       fields
           .itemsAt("components")
           .forEach(path -> includeResource(directory, (YamlScalar) path, true, layer));
-      new KustomizeTransformers(layer, files, kustomization).apply();
+      new KustomizeTransformers(layer, files, kustomization).apply(appended);
       markUnsupportedFields(fields, directory, layer);
     }
     open.remove(kustomization);

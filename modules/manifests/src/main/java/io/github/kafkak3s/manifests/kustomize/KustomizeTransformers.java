@@ -20,13 +20,19 @@ record KustomizeTransformers(Layer layer, KustomizeInputFiles files, K8sObject k
       Set.of("APIService", "CustomResourceDefinition", "Namespace");
   private static final String TAG_AND_DIGEST = "(:[\\w.{}-]*)?(@sha256:[\\w.{}-]*)?";
 
-  void apply() {
+  /**
+   * Applies the fields.
+   *
+   * @param deployerPatches the patches that Flux or Argo CD appends to the kustomization's own
+   */
+  void apply(Optional<YamlMap.Entry> deployerPatches) {
     YamlMap fields = kustomization.node();
     String directory = FileNames.parentDirectory(kustomization.file());
     KustomizePatches patches =
         new KustomizePatches(layer, files, directory, kustomization.hasKind("Component"));
     KustomizeReplacements replacements = new KustomizeReplacements(layer, files, directory);
     applyToEachEntry(patches::apply, "patchesStrategicMerge", "patches");
+    deployerPatches.ifPresent(appended -> DeployerPatches.applyTo(layer, appended));
     applyToEachEntry(
         text -> applyNamespace(fields.byName().get("namespace").key(), text), "namespace");
     applyToEachEntry(text -> applyNameAffix("namePrefix", text.textAt(), ""), "namePrefix");

@@ -50,7 +50,16 @@ public final class CommittedFiles {
   public static List<String> findYamlContaining(Path root, List<String> words) {
     return new Git(root)
         .runForOutput(
-            "grep", "-lzE", "--untracked", String.join("|", words), "--", "*.yaml", "*.yml")
+            "grep",
+            "-lzE",
+            "--untracked",
+            // The user's Git config may turn both on, and Git rejects submodules with --untracked.
+            "--no-recurse-submodules",
+            "--no-color",
+            String.join("|", words),
+            "--",
+            "*.yaml",
+            "*.yml")
         .map(names -> List.of(names.split("\0")))
         .orElse(List.of());
   }
