@@ -99,6 +99,7 @@ class SharedRulesTest {
             findings.sorted().stream().map(Finding::message),
             RetentionCapacityCheck.warnAboutDerivedLimit(
                 compilation.clusters().get("kafka"), new OptionCatalogues())
+                .map(warning -> String.join("\n", warning.advice()))
                 .stream())
         .toList();
   }

@@ -96,11 +96,18 @@ public final class RetentionCapacityCheck {
   }
 
   /**
-   * Returns the lines of a warning if the topics can outgrow the volumes with the limit that the
-   * plugin has derived. The warning is not a finding, because the plugin's own default must not
-   * fail a build.
+   * A warning that the topics can outgrow the volumes with the limit that the plugin has derived.
+   *
+   * @param excess the needed and the available space
+   * @param advice complete sentences, one per line
    */
-  public static Optional<String> warnAboutDerivedLimit(
+  public record DerivedLimitWarning(String excess, List<String> advice) {}
+
+  /**
+   * Returns a warning if the topics can outgrow the volumes with the derived limit. The compiler
+   * reports no finding for it, because the plugin's own default must not fail a build.
+   */
+  public static Optional<DerivedLimitWarning> warnAboutDerivedLimit(
       Cluster cluster, OptionCatalogues catalogues) {
     RetentionCapacityCheck check = new TopicResolver(
             cluster.spec(), catalogues.of(cluster.release()), cluster.pools(), new Findings())
@@ -111,7 +118,7 @@ public final class RetentionCapacityCheck {
     boolean isNew = cluster.previous().quorum().equals(CommittedQuorumState.NONE);
     String sideEffects = isNew
         ? ""
-        : "\n  That restarts the brokers, and Kafka deletes the oldest records of larger partitions.";
+        : "\nThat restarts the brokers, and Kafka deletes the oldest records of larger partitions.";
     String advice = check
         .demand
         .brokerLimitsHelp()
@@ -119,11 +126,10 @@ public final class RetentionCapacityCheck {
             .formatted(limits, sideEffects))
         .orElse("To limit them, " + DiskDemand.INDIVIDUAL_LIMITS_HELP + DiskDemand.DELETION_WARNING
             + ".");
-    return check.demand.findExcess().map(excess -> """
-      %s. Full disks stop all writes.
-        %s
-        If the topics stay small, add "lint: {rules: {KK6002: {severity: off, reason: small topics}}}" to spec.
-      """.formatted(excess, advice).strip());
+    String suppression =
+        "If the topics stay small, add \"lint: {rules: {KK6002: {severity: off, reason: small topics}}}\" to spec.";
+    List<String> lines = (advice + "\n" + suppression).lines().toList();
+    return check.demand.findExcess().map(excess -> new DerivedLimitWarning(excess, lines));
   }
 
   /**

@@ -4,14 +4,17 @@ import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.transition.ComparisonListener;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
+import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.manifests.bundle.Equivalence;
 import io.github.kafkak3s.manifests.bundle.ManifestFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
 public final class Planner implements ComparisonListener {
   private final Map<String, List<Change>> changesByDirectory = new TreeMap<>();
   private final Map<String, Set<String>> patchedNames = new HashMap<>();
+  private final Set<String> directoriesIgnoringDiskSpace = new HashSet<>();
   private final GuaranteeComparison guarantees;
 
   /** Creates a planner for bundles without patches. */
@@ -38,7 +42,12 @@ public final class Planner implements ComparisonListener {
   /** Creates a planner that also lists the guarantees that a change weakens. */
   public Planner(Map<String, KafkaFile> files, GuaranteeComparison guarantees) {
     this.guarantees = guarantees;
-    files.forEach((directory, file) -> patchedNames.put(directory, file.spec().patchedNames()));
+    files.forEach((directory, file) -> {
+      patchedNames.put(directory, file.spec().patchedNames());
+      if (file.spec().value(KafkaSpec.LINT).turnsOff(CompilerRules.UNBOUNDED_RETENTION)) {
+        directoriesIgnoringDiskSpace.add(directory);
+      }
+    });
   }
 
   /** Returns the changes by bundle directory. A bundle whose files are unchanged has no entry. */
@@ -57,6 +66,7 @@ public final class Planner implements ComparisonListener {
             .forEach(changes::add);
     changes.addAll(new ProgramChanges(empty, after).list());
     changes.addAll(compareContents(empty, after));
+    compareDiskSpace(directory, empty, after).ifPresent(changes::add);
     add(directory, changes);
   }
 
@@ -81,6 +91,7 @@ public final class Planner implements ComparisonListener {
     changes.addAll(new ClusterChanges(before, after, acceptedRuleIds).list());
     changes.addAll(new NodeChanges(before, after).list());
     compareGuarantees(before, after).ifPresent(changes::add);
+    compareDiskSpace(directory, before, after).ifPresent(changes::add);
     changes.addAll(new AgentChanges(before, after).list());
     new ObjectChanges(before, after, patchedNames.getOrDefault(directory, Set.of()))
         .list().stream().map(new RemovedVolumes(before)::classify).forEach(changes::add);
@@ -117,6 +128,13 @@ public final class Planner implements ComparisonListener {
     return losses.isEmpty()
         ? Optional.empty()
         : Optional.of(Change.unnamed(Section.GUARANTEES, Action.CHANGE, Subject.CLUSTER, losses));
+  }
+
+  private Optional<Change> compareDiskSpace(
+      String directory, IndexedBundle before, IndexedBundle after) {
+    return directoriesIgnoringDiskSpace.contains(directory) || before.isStopped()
+        ? Optional.empty()
+        : DiskSpaceChange.between(before, after);
   }
 
   private static List<Change> compareContents(IndexedBundle before, IndexedBundle after) {

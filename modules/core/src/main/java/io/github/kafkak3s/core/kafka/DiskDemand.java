@@ -62,18 +62,22 @@ public final class DiskDemand {
     return mebibytes;
   }
 
+  /** Returns the MiB that a broker lacks if all topics reach their limits, or 0 if they fit. */
+  public long excessMib() {
+    if (replicas <= 0) {
+      return 0;
+    }
+    return Math.max(0, (long) (topicsMib / Math.min(brokers, replicas) + metadataMib) - diskMib);
+  }
+
   /** Describes the excess if the topics do not fit. Kafka spreads their replicas evenly. */
   public Optional<String> findExcess() {
-    if (replicas <= 0) {
-      return Optional.empty();
-    }
-    long neededMib = (long) (topicsMib / Math.min(brokers, replicas) + metadataMib);
-    if (neededMib <= diskMib) {
+    if (excessMib() == 0) {
       return Optional.empty();
     }
     return Optional.of(
         "the topics can grow to %s MiB on each broker, including active segments and metadata, but a broker has only %s MiB of disk space"
-            .formatted(neededMib, diskMib));
+            .formatted(diskMib + excessMib(), diskMib));
   }
 
   /**

@@ -62,6 +62,7 @@ public record LintTask(
     Optional<Compilation> compilation = step.compile("lint", findings);
     if (compilation.isPresent()) {
       new DiskSpaceNotices(project).print(compilation.get());
+      DiskSpaceNotices.asFindings(compilation.get()).forEach(findings::add);
       new LintStep(project.module(), options, LintMode.REPORT)
           .lintAndCompareWithCommitted(step, compilation.get(), findings);
     } else if (findings.hasErrors()) {
