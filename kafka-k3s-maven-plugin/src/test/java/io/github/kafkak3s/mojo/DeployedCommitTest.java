@@ -45,8 +45,8 @@ class DeployedCommitTest extends ScriptedGitCases {
   }
 
   @Test
-  void rejectedChangeStartsWithHintAndHasPlanOnlyIfManifestsAreCommitted() throws Exception {
-    String hintFirst = "\\AIf \\S*deploy/kafka was never applied to a cluster, delete it";
+  void rejectedChangeHasPlanOnceCommittedAndHintUntilOnDefaultBranch() throws Exception {
+    String hint = "deploy/kafka was never applied to a cluster, delete it";
     regenerate(FILE, OUTPUT, KAFKA_YAML);
     write(FILE, ONE_BROKER);
 
@@ -54,7 +54,7 @@ class DeployedCommitTest extends ScriptedGitCases {
       shell(".", script);
       runGoal(generate, FILE, OUTPUT)
           .failed()
-          .printsMatch(hintFirst)
+          .prints(hint)
           .printsMatch("read the plan in \\S*plan.md")
           .prints("KK9505")
           .omits("Deletes records");
@@ -62,7 +62,13 @@ class DeployedCommitTest extends ScriptedGitCases {
     assertTrue(shell(".", "find . -name plan.md -exec cat {} +").contains("Deletes records"));
 
     shell(".", "commit");
-    runGoal(generate, FILE, OUTPUT).failed().printsMatch(hintFirst).prints("Deletes records");
+    assertEquals(
+        1, runGoal(generate, FILE, OUTPUT).failed().prints("Deletes records").count(hint));
+
+    shell(".", "git update-ref refs/remotes/origin/topic HEAD");
+    runGoal(generate, FILE, OUTPUT).failed().prints(hint);
+    shell(".", "git update-ref refs/remotes/origin/main HEAD");
+    runGoal(generate, FILE, OUTPUT).failed().prints("KK9505").omits(hint);
 
     shell(".", "rm -r " + OUTPUT + "/kafka");
     runGoal(generate, FILE, OUTPUT).passed().omits("never applied");

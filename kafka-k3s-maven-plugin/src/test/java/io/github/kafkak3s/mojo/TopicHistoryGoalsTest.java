@@ -162,6 +162,19 @@ class TopicHistoryGoalsTest extends GitProjectCases {
   }
 
   @Test
+  void revertOfOwnRetentionSaysThatAcceptingIsHeld() throws Exception {
+    declare("ledger: {}");
+    commitToMain();
+    commitEdits("ledger: {}", "ledger: {config: {retention.ms: 90d}}");
+    startRevert();
+
+    assertThrows(MojoFailureException.class, () -> run(generate));
+
+    assertTrue(loggedText().contains("KK9522"), loggedText());
+    assertTrue(loggedText().contains("the provisioner will hold this change"), loggedText());
+  }
+
+  @Test
   void documentedRevertDeletesNoTopic() throws Exception {
     declare("ledger: {state: absent}");
     commitToMain();
@@ -175,13 +188,17 @@ class TopicHistoryGoalsTest extends GitProjectCases {
 
   /** Returns the output of generate. The new commit must pass check against the reverted commit. */
   private String revertAsDocumented() throws Exception {
-    git("checkout", "-qb", "revert");
-    git("revert", "--no-commit", "HEAD");
-    git("restore", "--staged", "--worktree", "--source=HEAD", "deploy");
+    startRevert();
     String output = run(generate);
     commit();
     run(check);
     return output;
+  }
+
+  private void startRevert() throws Exception {
+    git("checkout", "-qb", "revert");
+    git("revert", "--no-commit", "HEAD");
+    git("restore", "--staged", "--worktree", "--source=HEAD", "deploy");
   }
 
   @Test

@@ -82,6 +82,24 @@ public record GitCheckout(String prefix, String url, String branch) {
   }
 
   /**
+   * Returns whether a remote's default branch has changed a file under a directory. Only a clone
+   * records which branch that is, so {@code main} and {@code master} also count.
+   */
+  public static boolean isOnDefaultBranch(Path directory) {
+    return isWorkingTree(directory)
+        && new Git(directory)
+            .runForOutput(
+                "rev-list",
+                "-1",
+                "--remotes=*/HEAD",
+                "--remotes=*/main",
+                "--remotes=*/master",
+                "--",
+                ".")
+            .isPresent();
+  }
+
+  /**
    * Converts a remote address to a URL that a cluster can use, or returns empty for a local path.
    * Removes passwords and tokens, but keeps the user name for SSH.
    */

@@ -81,13 +81,12 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
   }
 
   /**
-   * Prints the plan, after the hint for a cluster that was never deployed. Omits the plan of a
-   * rejected change if the manifests were never committed, because there probably is no cluster.
+   * Prints the plan. Omits the plan of a rejected change if the manifests were never committed,
+   * because there probably is no cluster.
    */
   void printPlan(PlanStep plan, Findings transitions) {
-    Optional<String> hint = undeployedClusterHint(transitions);
-    hint.ifPresent(project.log()::warn);
-    if (hint.isPresent() && !GitCheckout.hasCommitted(project.outputDirectory())) {
+    if (!rejectedDirectories(transitions).isEmpty()
+        && !GitCheckout.hasCommitted(project.outputDirectory())) {
       project
           .log()
           .info("If the cluster is running, read the plan in " + plan.markdownDisplayPath());
@@ -112,18 +111,27 @@ record GenerateResultPrinter(Project project, Compilation compilation) {
     }
   }
 
-  /**
-   * Returns a hint that explains how to get past a breaking-change error if the cluster was never
-   * deployed, as is common in new projects. Returns empty if there is no such error.
-   */
-  private Optional<String> undeployedClusterHint(Findings transitions) {
+  /** Returns the directories of the bundles whose change is rejected. */
+  private List<String> rejectedDirectories(Findings transitions) {
     String output = project.relativeOutputPath() + "/";
-    String directories = transitions.sorted().stream()
+    return transitions.sorted().stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .map(finding -> finding.location().file())
         .filter(file -> file.startsWith(output))
-        .map(file -> displayDirectory(file.substring(output.length()).split("/")[0]))
+        .map(file -> file.substring(output.length()).split("/")[0])
         .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns a hint that explains how to get past a breaking-change error if the cluster was never
+   * deployed, as is common in new projects. Manifests on a remote's default branch get no hint,
+   * because Argo CD and Flux deploy them at once.
+   */
+  private Optional<String> undeployedClusterHint(Findings transitions) {
+    String directories = rejectedDirectories(transitions).stream()
+        .filter(name -> !GitCheckout.isOnDefaultBranch(project.outputDirectory().resolve(name)))
+        .map(this::displayDirectory)
         .collect(Collectors.joining(" and "));
     return directories.isEmpty()
         ? Optional.empty()
