@@ -275,8 +275,8 @@
       <id>slow</id>
       <properties>
         <builds.included>*/pom.xml,distribution,init</builds.included>
-        <!-- The weekly workflow runs the last two builds. -->
-        <builds.excluded>${builds.quick},quarkus/pom.xml,spring-dead-letters/pom.xml</builds.excluded>
+        <!-- The weekly workflow runs the last three builds. -->
+        <builds.excluded>${builds.quick},quarkus/pom.xml,spring-dead-letters/pom.xml,streams/pom.xml</builds.excluded>
       </properties>
     </profile>
     <profile>

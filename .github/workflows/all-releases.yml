@@ -74,7 +74,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp verify -pl kafka-k3s-maven-plugin -am -DskipTests -Dinvoker.skip=false -Dinvoker.test=quarkus,spring-dead-letters
+      - run: mvn -B -ntp verify -pl kafka-k3s-maven-plugin -am -DskipTests -Dinvoker.skip=false -Dinvoker.test=quarkus,spring-dead-letters,streams
 
   wine:
     name: Goals on a Windows JDK under Wine

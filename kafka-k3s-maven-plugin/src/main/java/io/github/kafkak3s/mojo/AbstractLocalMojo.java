@@ -65,6 +65,13 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private File testFile;
 
   /**
+   * Whether the users of kafka.yaml get exactly the topics and permissions of production. The file
+   * for tests then adds only its own users.
+   */
+  @Parameter(property = "kafka-k3s.local.productionAccess", defaultValue = "false")
+  private boolean localProductionAccess;
+
+  /**
    * Whether the brokers only report missing permissions, instead of enforcing them, and create
    * missing topics. One run then shows all the access that your application and its tests use.
    */
@@ -109,6 +116,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
         localTimeout,
         expectedDenials,
         testFile,
+        localProductionAccess,
         localPermissive);
   }
 }

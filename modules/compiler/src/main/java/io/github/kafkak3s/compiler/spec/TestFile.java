@@ -109,6 +109,20 @@ public record TestFile(String name, YamlMap spec, KafkaFile cluster) {
     return Optional.ofNullable(cluster.spec().value(KafkaSpec.USERS).get(user)).map(Located::value);
   }
 
+  /**
+   * Returns a copy that declares only the tests' own users, so that applications get exactly the
+   * topics and permissions of production.
+   */
+  public TestFile withOnlyTestUsers() {
+    YamlMap remaining = spec.without(TOPICS);
+    if (spec.at(USERS) instanceof YamlMap users) {
+      Map<String, YamlMap.Entry> own = new LinkedHashMap<>(users.byName());
+      own.keySet().removeIf(user -> findProductionUser(user).isPresent());
+      remaining = remaining.withEntry(spec.byName().get(USERS).key(), users.withEntries(own));
+    }
+    return new TestFile(name, remaining, cluster);
+  }
+
   public boolean isEmpty() {
     return spec.entriesAt(TOPICS).isEmpty() && spec.entriesAt(USERS).isEmpty();
   }

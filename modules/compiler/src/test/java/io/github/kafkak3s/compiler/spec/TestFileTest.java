@@ -54,6 +54,21 @@ class TestFileTest {
     assertEquals(List.of("placed"), users.textsAt("feeder", "writes"));
   }
 
+  @Test
+  void productionAccessKeepsOnlyTheUsersOfTests() {
+    KafkaFile cluster =
+        KafkaFileReader.read("kafka.yaml", SECURED_YAML, findings).orElseThrow().get(0);
+    String text =
+        "spec: {topics: [probe], users: {billing: {writes: [paid]}, feeder: {writes: [placed]}}}";
+    KafkaFile file = TestFile.parse("kafka-test.yaml", text, cluster, findings)
+        .flatMap(tests -> tests.withOnlyTestUsers().extendCluster(findings))
+        .orElseThrow();
+    assertEquals(Set.of("placed", "paid"), file.spec().value(KafkaSpec.TOPICS).keySet());
+    YamlNode users = file.tree().at("spec", "users");
+    assertEquals(List.of(), users.textsAt("billing", "writes"));
+    assertEquals(List.of("placed"), users.textsAt("feeder", "writes"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

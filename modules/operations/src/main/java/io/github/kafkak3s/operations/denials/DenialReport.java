@@ -40,6 +40,9 @@ public final class DenialReport {
   private static final String PERMISSIVE_HELP =
       "To see the exact access in one run, repeat it with -Dkafka-k3s.local.permissive. The local brokers then report these requests without rejecting them.";
 
+  private static final String INCOMPLETE_HELP =
+      "If a test failed, the application may have stopped early, and this report may be incomplete. In that case, repeat the permissive run after your edits.";
+
   private final TestFile tests;
   private final ClientActivity activity;
   private final boolean isPermissive;
@@ -65,14 +68,52 @@ public final class DenialReport {
     this.isPermissive = isPermissive;
     this.edits = new SuggestedEdits(tests);
     this.streams = new StreamsApplications(tests, state, activity.denials());
-    activity.denials().stream()
+    List<DeniedRequest> requests = activity.denials().stream()
         .sorted(Comparator.comparing(DeniedRequest::name).thenComparing(DeniedRequest::operation))
         .filter(request -> !isImplied(request))
-        .forEach(this::add);
+        .toList();
+    List<DeniedRequest> blocked = requests.stream().filter(this::waitsForTopic).toList();
+    if (!blocked.isEmpty()) {
+      // The other requests are incomplete, and could make the application's output look like a
+      // topic that only tests use.
+      blocked.forEach(this::addMissingInput);
+      return;
+    }
+    requests.forEach(this::add);
     activity.missingTopics().stream()
         .sorted()
         .filter(topic -> requestsAbout(topic).findAny().isEmpty())
         .forEach(this::addMissingTopic);
+  }
+
+  /**
+   * Returns whether a client got no further than looking up an undeclared topic in a permissive
+   * run. The consumers of Kafka Streams, for example, turn automatic topic creation off.
+   */
+  private boolean waitsForTopic(DeniedRequest request) {
+    return isPermissive
+        && request.isAboutTopic()
+        && request.isLookup()
+        && tests.findProductionUser(request.user()).isPresent()
+        && !state.has(StateLine.Kind.TOPIC, request.name())
+        && !streams.isAboutInternalTopic(request)
+        && !hasRandomTopicName(request)
+        && findObstacle(request, request.name())
+            .or(() -> findTopicObstacle(request))
+            .isEmpty()
+        && requestsAbout(request.name())
+            .filter(other -> other.user().equals(request.user()))
+            .allMatch(DeniedRequest::isLookup);
+  }
+
+  private void addMissingInput(DeniedRequest request) {
+    actionsByUser
+        .computeIfAbsent(request.user(), user -> new TreeSet<>())
+        .add(describe(request) + ", which is not declared");
+    help(
+        request,
+        "the client went no further, as Kafka Streams does if an input topic is missing. Declare the topic, and repeat the permissive run to see the permissions");
+    declareTopic(request);
   }
 
   /** Returns whether another request shows better what the client needs. */
@@ -139,6 +180,12 @@ public final class DenialReport {
               .formatted(pattern, tests.name()));
     } else if (isUndeclared) {
       declareTopic(request);
+    } else if (isAboutTestTopic(request) && isFromApplication(request)) {
+      help(
+          request,
+          "the application uses \"%s\", but production lacks this topic. Remove it from %s, and declare it as shown below"
+              .formatted(request.name(), tests.name()));
+      edits.moveTestTopic(request.user(), request.name());
     }
     if (!isTopicCreation(request) || hasRandomTopicName(request)) {
       grant(request, pattern);
@@ -367,11 +414,13 @@ public final class DenialReport {
             request.yamlResource());
   }
 
+  private boolean isAboutTestTopic(DeniedRequest request) {
+    return request.isAboutTopic() && tests.spec().at("topics", request.name()) != null;
+  }
+
   private void addToList(DeniedRequest request, String field, Object item, Acl acl) {
-    boolean isTestTopic =
-        request.isAboutTopic() && tests.spec().at("topics", request.name()) != null;
     if (tests.findProductionUser(request.user()).isEmpty()
-        || isTestTopic
+        || isAboutTestTopic(request) && !isFromApplication(request)
         || hasRandomTopicName(request)) {
       edits.grantToTests(request.user(), field, item);
       return;
@@ -444,8 +493,8 @@ public final class DenialReport {
       actions.forEach(action -> lines.add("  " + action));
       helpByUser.getOrDefault(user, Set.of()).forEach(help -> lines.add("  help: " + help));
     });
-    if (!actionsByUser.isEmpty() && !isPermissive) {
-      lines.add(PERMISSIVE_HELP);
+    if (!actionsByUser.isEmpty()) {
+      lines.add(isPermissive ? INCOMPLETE_HELP : PERMISSIVE_HELP);
     }
     if (!missingTopicLines.isEmpty()) {
       lines.add("Clients requested topics that are not in spec.topics, and do not exist:");

@@ -11,6 +11,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.ClientActivity;
 import io.github.kafkak3s.core.yaml.CommentedYamlWriter;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,6 +79,10 @@ final class SuggestedEdits {
   /** Declares a topic next to its user, or in the file of the team whose prefix it has. */
   void declareTopic(
       Optional<String> user, String topic, Optional<ClientActivity.TopicSettings> settings) {
+    declareTopic(user, topic, settings.map(SuggestedEdits::topicValue).orElse(UNKNOWN_SETTINGS));
+  }
+
+  private void declareTopic(Optional<String> user, String topic, String value) {
     String userFile = user.map(
             name -> file.tree().keyLocationOf("spec", "users", name).file())
         .orElse(file.tree().file());
@@ -89,12 +94,22 @@ final class SuggestedEdits {
         .findFirst();
     List<String> path = List.of("spec:", "topics:", keyLine(topic));
     if (fragments.values().stream().noneMatch(fragment -> contains(fragment, path))) {
-      key(owner.map(TeamFile::name).orElse(userFile), path).value =
-          settings.map(SuggestedEdits::topicValue).orElse(UNKNOWN_SETTINGS);
+      key(owner.map(TeamFile::name).orElse(userFile), path).value = value;
       if (owner.isEmpty()) {
         blocked.ifPresent(team -> allow(team, IncludeSpec.Allow.TOPICS.name(), topic));
       }
     }
+  }
+
+  /** Declares a topic of the file for tests in production, with its current settings. */
+  void moveTestTopic(String user, String topic) {
+    YamlNode settings = tests.spec().at("topics", topic);
+    declareTopic(
+        Optional.of(user),
+        topic,
+        settings.entriesAt().isEmpty()
+            ? UNKNOWN_SETTINGS
+            : CommentedYamlWriter.toFlowStyle(YamlTrees.toOrderedTree(settings)));
   }
 
   /**

@@ -84,16 +84,17 @@ class DenialReportTest {
             directory, directory.resolve("kafka.yaml"), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
     Bundle bundle = compilation.bundles().get(0);
+    TestFile tests = TestFile.parse(
+            "kafka-test.yaml", testFile, compilation.files().get(bundle.directory()), findings)
+        .orElseThrow();
+    String testLines = tests.spec().entriesAt("topics").stream()
+        .map(topic -> "\ntopic " + topic.name())
+        .collect(Collectors.joining("", "\nuser test", ""));
     return new DenialReport(
-            TestFile.parse(
-                    "kafka-test.yaml",
-                    testFile,
-                    compilation.files().get(bundle.directory()),
-                    findings)
-                .orElseThrow(),
+            tests,
             StateFile.parse(BundleFiles.of(bundle).desiredState().lines().stream()
                 .map(StateLine::text)
-                .collect(Collectors.joining("\n", "", "\nuser test"))),
+                .collect(Collectors.joining("\n", "", testLines))),
             activity,
             isPermissive)
         .format(name -> name);
@@ -371,6 +372,52 @@ class DenialReportTest {
           topics:
             scratch: {}
         """, report.substring(report.indexOf("# kafka.yaml")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      shop WRITE Topic out Produce | writes: [placed, out]
+      shop READ Topic out Fetch | reads: [out]
+      shop DESCRIBE_CONFIGS Topic out DescribeConfigs | {operations: [describe-configs], resource: topic, name: out}
+      billing WRITE Topic out Produce | topics: [out]
+      """)
+  void movesTestTopicThatTheApplicationUsesToProduction(String request, String expected) {
+    testFile = "spec: {topics: {out: {partitions: 2}}, users: {test: {reads: [out]}}}";
+    String report = report(denied(request));
+    assertContains("Remove it from kafka-test.yaml", report);
+    assertContains("  topics:\n    out: {partitions: 2}", report);
+    assertContains(expected, report);
+    assertFalse(report.contains("only tests need"), report);
+  }
+
+  @Test
+  void keepsTestTopicOfASharedUserInTheFileForTests() {
+    testFile = "spec: {topics: [out], users: {shop: {groups: [probe]}}}";
+    assertFalse(report(denied("shop WRITE Topic out Produce")).contains("# kafka.yaml"));
+  }
+
+  @Test
+  void offersOnlyTheInputTopicIfTheApplicationStoppedAtItsLookup() {
+    testFile = "spec: {users: {test: {}}}";
+    Set<DeniedRequest> requests = Set.of(
+        denied("shop READ Group shouter JoinGroup"),
+        denied("shop DESCRIBE Topic in Metadata"),
+        denied("test CREATE Topic in Metadata"),
+        denied("test WRITE Topic in Produce"),
+        denied("test READ Topic out Fetch"));
+    String report = report(new ClientActivity(requests, Set.of(), Map.of()), true);
+    assertContains("Declare the topic, and repeat the permissive run", report);
+    assertContains("this report may be incomplete", report);
+    assertEquals(
+        "# kafka.yaml\nspec:\n  topics:\n    in: {}  # if the topic must be compacted, add config: {cleanup.policy: compact}\n",
+        report.substring(report.indexOf("# kafka.yaml")));
+  }
+
+  @Test
+  void grantsLookupOfDeclaredTopicInPermissiveRun() {
+    Set<DeniedRequest> lookup = Set.of(denied("billing DESCRIBE Topic placed Metadata"));
+    assertContains(
+        "operations: [describe]", report(new ClientActivity(lookup, Set.of(), Map.of()), true));
   }
 
   @Test

@@ -21,7 +21,6 @@ import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import io.github.kafkak3s.tasks.TextFiles;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +39,12 @@ final class LiveEdits {
   private final Project project;
   private final StartedCluster started;
   private final Map<String, List<Object>> startupConfig;
-  private final File testFile;
+  private final StartTask starter;
   private LocalCompilation applied;
 
-  LiveEdits(Project project, File testFile, LocalCompilation compiled, StartedCluster started) {
+  LiveEdits(Project project, StartTask starter, LocalCompilation compiled, StartedCluster started) {
     this.project = project;
-    this.testFile = testFile;
+    this.starter = starter;
     this.started = started;
     this.applied = compiled;
     this.startupConfig = startupConfigOf(compiled.cluster());
@@ -63,8 +62,11 @@ final class LiveEdits {
         project.module(), project.file(), true, project.outputDirectory(), project.environment());
     CompileStep next = new CompileStep(required, runningBundle(), CompileOptions.NONE);
     try {
-      LocalCompilation compiled =
-          LocalCompilation.of(next, next.compileAndPrintFindings("run").orElseThrow(), testFile);
+      LocalCompilation compiled = LocalCompilation.of(
+          next,
+          next.compileAndPrintFindings("run").orElseThrow(),
+          starter.testFile(),
+          starter.hasProductionAccess());
       printPlan(next, compiled.compilation());
       applied = compiled;
       if (!startupConfigOf(compiled.cluster()).equals(startupConfig)) {

@@ -28,8 +28,10 @@ record LocalCompilation(Compilation compilation, TestFile tests, RunnableCluster
    * Adds the file for tests to a compiled kafka.yaml, and prints the findings about that file.
    *
    * @param testFile the configured file, or null for the default file, which need not exist
+   * @param hasProductionAccess whether to add only the users of that file
    */
-  static LocalCompilation of(CompileStep step, Compilation production, File testFile)
+  static LocalCompilation of(
+      CompileStep step, Compilation production, File testFile, boolean hasProductionAccess)
       throws TaskFailureException {
     Project project = step.project();
     project.requireSingleEnvironment(production);
@@ -40,8 +42,9 @@ record LocalCompilation(Compilation compilation, TestFile tests, RunnableCluster
     Optional<String> text =
         testFile != null || Files.exists(path) ? sources.read(path, findings) : Optional.of("");
     KafkaFile declared = production.files().values().iterator().next();
-    Optional<TestFile> tests =
-        text.flatMap(content -> TestFile.parse(name, content, declared, findings));
+    Optional<TestFile> tests = text.flatMap(
+            content -> TestFile.parse(name, content, declared, findings))
+        .map(file -> hasProductionAccess ? file.withOnlyTestUsers() : file);
     Optional<Compilation> extended =
         tests.filter(file -> !file.isEmpty()).flatMap(file -> compileWith(file, step, findings));
     new Console(project.module()).failOnErrors(name, findings);

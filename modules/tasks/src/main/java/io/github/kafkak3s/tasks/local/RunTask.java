@@ -70,7 +70,7 @@ public final class RunTask {
   private boolean runUntilStopped()
       throws TaskExecutionException, TaskFailureException, InterruptedException {
     try (StartedCluster started = starter.start(project, compilation, DIRECTORY, saved)) {
-      LiveEdits edits = new LiveEdits(project, starter.testFile(), compilation, started);
+      LiveEdits edits = new LiveEdits(project, starter, compilation, started);
       project
           .log()
           .info("Watching " + project.kafkaYamlDisplayPath() + ", its team files and "

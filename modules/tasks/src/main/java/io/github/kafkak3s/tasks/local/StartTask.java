@@ -42,6 +42,8 @@ import java.util.regex.Pattern;
  * @param expectedDenials the denials to leave out of reports, in the format of
  *     {@link ExpectedDenial}
  * @param testFile the file with additions for tests, or null for the default
+ * @param hasProductionAccess whether to leave out the topics of that file, and its permissions for
+ *     the users of kafka.yaml
  * @param isPermissive whether denials are only reported, and not enforced
  */
 public record StartTask(
@@ -54,6 +56,7 @@ public record StartTask(
     String timeoutSeconds,
     List<String> expectedDenials,
     File testFile,
+    boolean hasProductionAccess,
     boolean isPermissive) {
   private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
@@ -71,7 +74,7 @@ public record StartTask(
       TestCredentials.preloadInBackground();
     }
     warnAboutStaleImageDigest(step, compilation);
-    return LocalCompilation.of(step, compilation, testFile);
+    return LocalCompilation.of(step, compilation, testFile, hasProductionAccess);
   }
 
   /**
@@ -91,7 +94,10 @@ public record StartTask(
     List<ExpectedDenial> expected = parseExpectedDenials(expectedDenials);
     RunnableCluster cluster = compiled.cluster();
     if (!compiled.tests().isEmpty()) {
-      log.info("Adding the topics and permissions of " + compiled.tests().name());
+      log.info((hasProductionAccess
+              ? "Adding only the test users of "
+              : "Adding the topics and permissions of ")
+          + compiled.tests().name());
     }
     LocalSettings settings = new LocalSettings(
         project.module().executionDirectory().resolve(directory),

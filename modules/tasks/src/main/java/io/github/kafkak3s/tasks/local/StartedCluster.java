@@ -79,7 +79,7 @@ public final class StartedCluster implements AutoCloseable, Supplier<Optional<St
     }
     return Optional.of(
         isPermissive
-            ? "Paste the lines of the report into your files, run the generate goal, and repeat the build without kafka-k3s.local.permissive"
+            ? "Paste the lines of the report into your files, run the generate goal, and repeat the build. Once the tests pass, omit kafka-k3s.local.permissive"
             : "If a test expects a denial, list it in expectedDenials as user:type:name");
   }
 }
