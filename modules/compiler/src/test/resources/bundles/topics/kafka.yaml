@@ -14,6 +14,7 @@ spec:
     orders.customers:
       partitions: 6
       replicationFactor: 2
+      exemptFromGuarantees: the application rebuilds it from its database
       config: {cleanup.policy: [compact, delete], min.insync.replicas: 1}
     orders.audit: {}
     orders.legacy: {state: absent}

@@ -82,6 +82,12 @@ public final class StatusMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.volumes", defaultValue = "false")
   private boolean volumes;
 
+  /**
+   * The cluster file whose guarantees the topics are compared with. Defaults to {@code kafka.yaml}.
+   */
+  @Parameter(property = "kafka-k3s.file")
+  private File file;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.status.skip", defaultValue = "false")
   private boolean skipStatus;
@@ -112,6 +118,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     if (!isSkipped("status", "status", skipStatus)) {
       new StatusTask(
               module(),
+              file,
               outputDirectory,
               manifests,
               module().commandLine().selectEnvironment(environment),

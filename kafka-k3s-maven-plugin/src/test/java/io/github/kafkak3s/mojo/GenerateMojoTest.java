@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
@@ -56,6 +57,26 @@ class GenerateMojoTest {
     MojoExtension.setVariableValueToObject(
         generate, "outputDirectory", directory.resolve("deploy").toFile());
     generate.execute();
+  }
+
+  @Test
+  @InjectMojo(goal = "generate", pom = "pom.xml")
+  void printsEachReplicationWarningOfLintOnce(GenerateMojo generate) throws Exception {
+    generate(generate, "a", """
+        10Gi}}
+          topics:
+            single: {replicationFactor: 1}
+            weak: {config: {min.insync.replicas: 1}}
+            unclean: {config: {unclean.leader.election.enable: true}}
+            cache: {replicationFactor: 1, exemptFromGuarantees: rebuilt}
+        #""");
+
+    for (String rule :
+        List.of("KK3503 single-replica", "KK3504 min-isr-one", "KK3014 unclean-leader-election")) {
+      verify(log).warn(contains(rule));
+    }
+    verify(log, never()).warn(contains("\"cache\" has one replica"));
+    assertTrue(Files.exists(directory.resolve("deploy/a/kustomization.yaml")));
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -51,11 +52,22 @@ public record LintReport(
   }
 
   public LintReport withErrorsOnly() {
-    List<Finding> errors =
-        findings.stream().filter(each -> each.severity() == Severity.ERROR).toList();
+    return withErrorsAndWarningsOf(rule -> false);
+  }
+
+  /**
+   * Returns a copy with all errors and the selected warnings, which fails only if it has an error.
+   */
+  public LintReport withErrorsAndWarningsOf(Predicate<Rule> selectsWarnings) {
+    List<Finding> kept = findings.stream()
+        .filter(each -> each.severity() == Severity.ERROR
+            || each.severity() == Severity.WARNING && selectsWarnings.test(each.rule()))
+        .toList();
+    int warnings =
+        (int) kept.stream().filter(each -> each.severity() == Severity.WARNING).count();
     return new LintReport(
-        errors,
-        Map.of(Severity.ERROR, counts.get(Severity.ERROR)),
+        kept,
+        Map.of(Severity.ERROR, counts.get(Severity.ERROR), Severity.WARNING, warnings),
         rootCauseCount,
         suppressed,
         baselined,

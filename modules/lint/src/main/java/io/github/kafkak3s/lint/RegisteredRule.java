@@ -6,6 +6,8 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A lint rule, consisting of its metadata from the rule table and its implementation.
@@ -32,27 +34,34 @@ public record RegisteredRule(
   private static final String RULES_PACKAGE_PREFIX =
       RegisteredRule.class.getPackageName() + ".rules.";
 
+  private static final String REPLICATION_ID_PREFIX = "KK35";
+  private static final Set<String> OTHER_REPLICATION_IDS = Set.of("KK3006", "KK3014");
+
   /** Returns all lint rules, ordered by ID. */
   public static List<RegisteredRule> all() {
-    return rulesReportingAtLeast(Severity.INFO);
+    return matching(row -> true);
   }
 
   /**
-   * Returns the rules that can report errors. The {@code generate} goal runs only these rules,
-   * which saves time because class loading dominates the run time in a cold JVM.
+   * Returns the rules that can report errors, or warnings about replication. The {@code generate}
+   * goal runs only these rules, which saves time because class loading dominates the run time in a
+   * cold JVM.
    */
-  public static List<RegisteredRule> errorRules() {
-    return rulesReportingAtLeast(Severity.ERROR);
+  public static List<RegisteredRule> gateRules() {
+    return matching(row -> row.maxSeverity() == Severity.ERROR
+        || row.maxSeverity() == Severity.WARNING && concernsReplication(row.rule()));
   }
 
-  private static List<RegisteredRule> rulesReportingAtLeast(Severity minSeverity) {
-    List<RegisteredRule> rules = new ArrayList<>();
-    for (RuleTable.Row row : RuleTable.rows()) {
-      if (!row.check().isEmpty() && row.maxSeverity().compareTo(minSeverity) <= 0) {
-        rules.add(of(row));
-      }
-    }
-    return List.copyOf(rules);
+  /** Returns whether a rule is about replicas, the ISR or the election of partition leaders. */
+  public static boolean concernsReplication(Rule rule) {
+    return rule.id().startsWith(REPLICATION_ID_PREFIX) || OTHER_REPLICATION_IDS.contains(rule.id());
+  }
+
+  private static List<RegisteredRule> matching(Predicate<RuleTable.Row> filter) {
+    return RuleTable.rows().stream()
+        .filter(row -> !row.check().isEmpty() && filter.test(row))
+        .map(RegisteredRule::of)
+        .toList();
   }
 
   /** Instantiates the rule class named in a row of the rule table. */

@@ -52,7 +52,9 @@ class FindingWordingTest {
   /** Each row replaces one string in the manifests of a healthy three-node cluster. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      env: | env: | survives the loss of any one node
+      env: | env: | survives the loss of any one node: writes continue, and no record that was written with acks=all is lost
+      KAFKA_MIN_INSYNC_REPLICAS, value: "2" | KAFKA_MIN_INSYNC_REPLICAS, value: "1" | keeps accepting writes after the loss of any one node, but acknowledged records can be lost when kafka-0 loses its disk (default topics)
+      KAFKA_MIN_INSYNC_REPLICAS, value: "2" | KAFKA_MIN_INSYNC_REPLICAS, value: "3" | stops when a pod fails, and during each update. Only its records survive the loss of any one node
       KAFKA_LOG_DIRS, value: "/var/lib/kafka/data/kraft" | KAFKA_HEAP_OPTS, value: -Xmx1Gi | does not start (KK7010)
       $(POD_NAME).kafka.events.svc.cluster.local | 0.0.0.0 | does not start (KK5002)
       $(POD_NAME).kafka.events.svc.cluster.local | localhost | starts, but each partition has only one in-sync replica, because followers cannot fetch (KK5002)

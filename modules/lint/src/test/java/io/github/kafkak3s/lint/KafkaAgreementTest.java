@@ -77,7 +77,7 @@ class KafkaAgreementTest {
         sound.stream().flatMap(each -> mistakesIn(each).stream()).toList();
     Map<String, String> verdicts =
         validateWithKafka(release, Stream.concat(sound.stream(), changed.stream()));
-    List<RegisteredRule> rules = RegisteredRule.errorRules();
+    List<RegisteredRule> rules = RegisteredRule.gateRules();
     for (Case each : sound) {
       assertEquals(Optional.empty(), findRejection(each, verdicts), each.name());
       assertEquals(List.of(), startupErrors(each, release, rules), each.name());

@@ -13,6 +13,13 @@ import java.util.Locale;
  */
 public record AvailabilityGuarantee(
     Capability capability, FailureDomain domain, int toleratedFailures, SourceLocation location) {
+  /** Returns the field of kafka.yaml, such as {@code guarantees.writes.nodeFailures}. */
+  public String fieldPath() {
+    return domain == FailureDomain.POWER
+        ? "guarantees.durability.powerCut"
+        : "guarantees.%s.%sFailures".formatted(capability.displayName(), domain.displayName());
+  }
+
   /** A capability of the cluster that a guarantee can cover. */
   public enum Capability {
     /** Writes with acks=all are acknowledged. */

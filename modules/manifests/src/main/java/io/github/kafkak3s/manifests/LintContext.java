@@ -54,6 +54,18 @@ public record LintContext(
     return declaredSecrets.stream().filter(secret -> secret.name().equals(name)).findFirst();
   }
 
+  public LintContext withGuarantees(List<AvailabilityGuarantee> newGuarantees) {
+    return new LintContext(
+        nodes,
+        kubernetesVersion,
+        loadBalancer,
+        release,
+        declaredSecrets,
+        isGenerated,
+        newGuarantees,
+        minIsr);
+  }
+
   public LintContext withNodes(List<KubernetesNode> newNodes) {
     return new LintContext(
         Optional.of(newNodes),

@@ -287,15 +287,11 @@ public record ManifestModel(
         || !provisionedTopics().isEmpty();
   }
 
-  /**
-   * Returns whether the provisioner adds missing replicas to the cluster's topics, for example
-   * after a scale-up.
-   */
-  public boolean provisionerAddsMissingReplicas(KafkaCluster cluster) {
+  /** Returns the desired state of a cluster's provisioner, which is empty if it has none. */
+  public StateFile provisionerStateOf(KafkaCluster cluster) {
     return StateFile.of(set.ofKind("ConfigMap").stream()
-            .filter(map -> map.namespace().equals(cluster.namespace()))
-            .toList())
-        .replicatesAllTopics();
+        .filter(map -> map.namespace().equals(cluster.namespace()))
+        .toList());
   }
 
   /**

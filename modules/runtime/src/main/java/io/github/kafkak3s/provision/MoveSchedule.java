@@ -18,7 +18,8 @@ import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Decides when the {@link ReplicaMover} runs. Once the replicas have settled, it runs again only if
- * a topic lacks replicas or a broker is leaving, so manual reassignments are not undone.
+ * a topic lacks replicas or its declared spread over racks, or if a broker is leaving, so other
+ * manual reassignments are not undone.
  */
 final class MoveSchedule {
   /** A removed broker can register again if its container restarts before its pod is deleted. */
@@ -60,7 +61,7 @@ final class MoveSchedule {
   }
 
   /** Schedules a round if a pass has found work for the mover. */
-  void observe(ClusterLayout layout, boolean lacksReplicas) {
+  void observe(ClusterLayout layout, boolean missesGoals) {
     Duration elapsed = Duration.ofNanos(System.nanoTime() - progressSinceNanos);
     if (progress == Progress.BLOCKED && elapsed.compareTo(RETRY_PERIOD) > 0) {
       mover = new ReplicaMover(state, goals, log);
@@ -74,7 +75,7 @@ final class MoveSchedule {
       isDue = true;
     }
     // Kafka also places new topics on a draining broker.
-    isDue |= lacksReplicas
+    isDue |= missesGoals
         || progress == Progress.BLOCKED
         || layout.replicaCounts().keySet().stream().anyMatch(goals::isLeaving)
         || !Collections.disjoint(layout.runningBrokerIds(), goals.removedBrokers());

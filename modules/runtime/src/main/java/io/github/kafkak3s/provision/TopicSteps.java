@@ -109,7 +109,7 @@ final class TopicSteps implements AutoCloseable {
       BackupGuard guard = BackupGuard.read(admin, state, ledger);
       Map<String, Integer> growing = layout.topicsNeedingMoreReplicas(goals);
       growing.keySet().removeAll(guard.unfinishedTopics());
-      moves.observe(layout, !growing.isEmpty());
+      moves.observe(layout, !growing.isEmpty() || layout.hasUnevenPartition(goals));
       ClusterDefaults defaults = new ClusterDefaults(state, growing);
       defaults.compare(admin, changes);
       configs = Optional.of(new TopicConfigs(admin, state, changes, brokers, topicMemory, guard));

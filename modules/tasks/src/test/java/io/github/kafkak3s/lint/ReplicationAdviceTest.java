@@ -28,11 +28,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Follows the printed help of each replication finding, and asks the failure proof and the plan
@@ -44,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicationAdviceTest {
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
   private static final List<RegisteredRule> RULES =
-      Bundles.rulesWithIds("KK3006", "KK3501", "KK3502", "KK3503", "KK3504", "KK3505");
+      Bundles.rulesWithIds("KK3006", "KK3014", "KK3501", "KK3502", "KK3503", "KK3504", "KK3505");
   private static final Pattern SETTING = Pattern.compile("([\\w.-]+)(?:=| to |: )(\\d)");
   private static final String DEFAULT_FACTOR = "default.replication.factor";
   private static final LintContext GENERATED = new LintContext(
@@ -95,6 +98,38 @@ class ReplicationAdviceTest {
               .distinct()
               .toList());
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Form.class)
+  void warnsOfUncleanElectionsOnATopic(Form form) throws IOException {
+    ReplicatedCluster cluster =
+        new ReplicatedCluster(3, Map.of(), Map.of(MIN_ISR, 7)).withExplicitConfig();
+    UnaryOperator<String> unclean =
+        text -> text.replace("min.insync.replicas=7", "unclean.leader.election.enable=true")
+            .replace("min.insync.replicas: 7", "unclean.leader.election.enable: true");
+
+    List<Finding> findings = switch (form) {
+      case KAFKA_YAML -> lintKafkaYaml(unclean.apply(cluster.kafkaYaml("auto")));
+      case HAND_WRITTEN -> lintManifests(unclean.apply(cluster.handWrittenManifests()));
+      case STRIMZI -> lintManifests(unclean.apply(cluster.strimziResources()));
+    };
+
+    assertEquals(
+        List.of("KK3014 WARNING"),
+        findings.stream().map(each -> each.rule().id() + " " + each.severity()).toList());
+    assertEquals(
+        form == Form.HAND_WRITTEN, findings.get(0).help().contains("kafka-configs.sh --alter"));
+  }
+
+  @Test
+  void helpForAScriptAlsoChangesTheExistingTopic() throws IOException {
+    ReplicatedCluster weak = new ReplicatedCluster(3, Map.of(), Map.of(FACTOR, 3, MIN_ISR, 1));
+
+    String help =
+        findingsOf(Form.HAND_WRITTEN, weak.withExplicitConfig()).get(0).help();
+
+    assertTrue(help.contains("--alter --topic <name> --add-config min.insync.replicas=2"), help);
   }
 
   @Test
@@ -159,14 +194,14 @@ class ReplicationAdviceTest {
         require(other.topic().equals(next.topic()), context, "another form gets other advice");
       }
       for (String option : optionsOf(finding)) {
-        checkCosts(new Edit(cluster, apply(option, cluster, finding)), option, context);
+        checkCosts(form, new Edit(cluster, apply(option, cluster, finding)), option, context);
         followed++;
       }
       require(endsWithoutFindings(form, next), context, "the advice never ends");
     }
   }
 
-  private void checkCosts(Edit edit, String help, String context) throws IOException {
+  private void checkCosts(Form form, Edit edit, String help, String context) throws IOException {
     List<ReplicaSettings> before = edit.before().allSettings();
     int brokers = edit.before().brokers();
     boolean hasEnoughBrokers = brokers > 2
@@ -179,9 +214,10 @@ class ReplicationAdviceTest {
         require(!hasEnoughBrokers, context, "more replicas would avoid that " + loss);
       }
     }
-    // The proof assumes the new factors, but an existing topic keeps its replicas.
+    // Without the provisioner, an existing topic keeps its replicas.
     long minIsr = edit.after().allSettings().get(0).minIsr();
-    if (minIsr > before.get(0).minIsr()
+    if (form != Form.KAFKA_YAML
+        && minIsr > before.get(0).minIsr()
         && !edit.before().config().equals(edit.after().config())) {
       require(
           help.contains("first give existing topics at least " + (minIsr + 1)),

@@ -192,7 +192,7 @@ class DocsExamplesTest {
 
   private void assertCompilesWithoutErrors(String text) throws IOException {
     Findings findings = new Findings();
-    LintReport report = lint(text, findings, RegisteredRule.errorRules());
+    LintReport report = lint(text, findings, RegisteredRule.gateRules());
     assertEquals(0, findings.errorCount(), () -> text + findings.sorted());
     assertEquals(List.of(), report.withErrorsOnly().findings(), text);
   }

@@ -50,6 +50,11 @@ class GoldenBundleProofTest {
     }
     String said = String.join("\n", lines) + "\n";
     GoldenFiles.assertFileMatches(directory.resolve("proof.txt"), said);
-    assertTrue(lines.stream().allMatch(line -> line.length() <= MAX_LINE_LENGTH), said);
+    // A headline is never wrapped, so that it can be searched for in a log.
+    assertTrue(
+        lines.stream()
+            .filter(line -> line.startsWith(" "))
+            .allMatch(line -> line.length() <= MAX_LINE_LENGTH),
+        said);
   }
 }

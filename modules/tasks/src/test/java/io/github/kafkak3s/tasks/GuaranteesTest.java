@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a violated guarantee is reported at its line in kafka.yaml. */
 class GuaranteesTest {
@@ -41,6 +42,9 @@ class GuaranteesTest {
         b: {replicas: 2, roles: [controller], firstNodeId: 2, zone: west, storage: {size: 5Gi}}
         c: {replicas: 1, roles: [controller], firstNodeId: 4, zone: north, storage: {size: 5Gi}}
       """;
+
+  private static final String THREE_NODES =
+      "nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}\n";
 
   @TempDir
   private Path directory;
@@ -85,13 +89,78 @@ class GuaranteesTest {
                 + " but writes stop when 2 nodes that run kafka-0 and kafka-1 fail"
                 + " | the quorum has no majority, so Kafka cannot elect leaders or create topics"
                 + " | run 5 controllers, each on its own node",
-            "kafka.yaml:11:32: error KK3508 guarantee-broken: guarantees.durability.nodeFailures promises to tolerate 3 node failures, but acknowledged records are lost when 3 nodes that run kafka-0, kafka-1 and kafka-2 fail (default topics) | each partition of default topics has only 3 replicas | raise the replication factor of default topics to 4, and run at least that many brokers"),
+            "kafka.yaml:11:32: error KK3508 guarantee-broken: guarantees.durability.nodeFailures promises to tolerate 3 node failures, but acknowledged records can be lost when 2 nodes that run kafka-0 and kafka-1 fail (default topics) | for default topics, min.insync.replicas is 2. While other replicas are behind, as in every rolling update, an acknowledged record is on only 2 disks | run at least 6 brokers, and raise the replication factor of default topics to 6 and its min.insync.replicas to 4"),
         guaranteeFindings("""
             bootstrap: false
             nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}""", """
             writes:  {nodeFailures: 2}
             control: {nodeFailures: 1}
             durability: {nodeFailures: 3}"""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      topics: {a: {replicationFactor: 1}}                           | topic "a"           | set replicationFactor to 3
+      topics: {a: {config: {min.insync.replicas: 1}}}               | topic "a"           | min.insync.replicas to 2
+      topics: {a: {config: {unclean.leader.election.enable: TRUE}}} | topic "a"           | unclean.leader.election.enable to false
+      config: {min.insync.replicas: 1}                              | default topics      | under spec.config, set min.insync.replicas to 2
+      config: {default.replication.factor: 2}                       | default topics      | default.replication.factor to 3
+      config: {transaction.state.log.min.isr: 1}                    | __transaction_state | transaction.state.log.min.isr to 2
+      config: {share.coordinator.state.topic.min.isr: 1}            | __share_group_state | share.coordinator.state.topic.min.isr to 2
+      """)
+  void durabilityCountsOnlyReplicasThatMustAcknowledge(String edit, String topics, String help)
+      throws IOException {
+    List<String> findings = guaranteeFindings(THREE_NODES + edit, "durability: {nodeFailures: 1}");
+
+    assertEquals(1, findings.size(), findings::toString);
+    assertTrue(findings.get(0).contains("(" + topics + ")"), findings::toString);
+    assertTrue(findings.get(0).contains(help), findings::toString);
+  }
+
+  @Test
+  void helpRaisesMinimumUntilRecordsSurviveTwoNodes() throws IOException {
+    String cluster = "bootstrap: false\nnodePools: {kafka: {replicas: 5, storage: {size: 10Gi}}}\n";
+    String guarantees = "durability: {nodeFailures: 2}\nwrites: {nodeFailures: 2}";
+
+    String finding = guaranteeFindings(cluster, guarantees).get(0);
+
+    String edit = finding.replaceFirst(".*under spec.config, set (.*?)\\. Writes.*", "$1");
+    String config = edit.replace(" and ", ", ").replace(" to ", ": ");
+    assertTrue(config.contains("min.insync.replicas: 3"), finding);
+    assertEquals(List.of(), guaranteeFindings(cluster + "config: {" + config + "}", guarantees));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "replicationFactor: 1",
+        "config: {min.insync.replicas: 1}",
+        "config: {unclean.leader.election.enable: true}",
+        "config: {flush.messages: 1000}"
+      })
+  void exemptionCoversOnlyItsOwnTopic(String weakness) throws IOException {
+    String guarantees = "writes: {nodeFailures: 1}\ndurability: {nodeFailures: 1, powerCut: true}";
+    String cache =
+        THREE_NODES + "topics:\n  cache: {exemptFromGuarantees: rebuilt, " + weakness + "}\n";
+
+    for (String rule : List.of("KK3508", "KK3503", "KK3504", "KK3014")) {
+      assertEquals(List.of(), findingsOf(rule, cache, guarantees));
+    }
+    String others =
+        guaranteeFindings(cache + "  orders: {" + weakness + "}", guarantees).toString();
+    assertTrue(others.contains("(topic \"orders\")") && !others.contains("cache"), others);
+  }
+
+  @Test
+  void singleNodeNamesEachLineToRemove() throws IOException {
+    List<String> findings = guaranteeFindings(
+        "nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}",
+        "writes: {nodeFailures: 1}\ndurability: {nodeFailures: 1}");
+
+    assertEquals(2, findings.size());
+    assertTrue(findings.get(0).contains("Remove guarantees.writes in line 8"), findings::toString);
+    assertTrue(
+        findings.get(1).contains("Remove guarantees.durability in line 9"), findings::toString);
   }
 
   @Test
@@ -168,13 +237,14 @@ class GuaranteesTest {
           min.insync.replicas: 2
           offsets.topic.replication.factor: 4
           transaction.state.log.replication.factor: 4
+          share.coordinator.state.topic.replication.factor: 4
         """;
     String guarantee = "writes: {zoneFailures: 1}";
 
     String help = guaranteeFindings(cluster + "topics: {loans: {replicationFactor: 3}}", guarantee)
         .get(0);
 
-    assertTrue(help.endsWith("for topic \"loans\", set replicationFactor to 4"), help);
+    assertTrue(help.contains("for topic \"loans\", set replicationFactor to 4."), help);
     assertEquals(
         List.of(),
         guaranteeFindings(cluster + "topics: {loans: {replicationFactor: 4}}", guarantee));

@@ -42,7 +42,9 @@ class LostGuaranteesTest {
       topics: [a] | topics: {a: {config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
       '' | topics: {a: {replicationFactor: 2, config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
       '' | automaticRecovery: false | automatic recovery is off
-      '' | config: {unclean.leader.election.enable: true} | an out-of-sync replica can become the leader
+      '' | config: {unclean.leader.election.enable: true} | an unclean leader election can lose acknowledged records when kafka-0 is down
+      config: {min.insync.replicas: 1} | config: {min.insync.replicas: 1, unclean.leader.election.enable: true} | an out-of-sync replica can become the leader
+      topics: [a] | topics: {a: {exemptFromGuarantees: rebuilt from the database}} | topic "a" is exempt from the guarantees: rebuilt from the database
       '' | nodePools: {kafka: {replicas: 3, spread: none, storage: {size: 50Gi}}} | pods may share a Kubernetes node
       '' | nodePools: {kafka: {replicas: 3, firstNodeId: 0, storage: {size: 50Gi}}, more: {replicas: 1, roles: [broker], firstNodeId: 9, storage: {size: 50Gi}}} | writes stop while an update restarts
       """)

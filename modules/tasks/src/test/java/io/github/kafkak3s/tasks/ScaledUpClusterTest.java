@@ -183,7 +183,7 @@ class ScaledUpClusterTest {
         set, LintContexts.of(compilation.files().get("kafka")), new OptionCatalogues());
     List<String> proof = ProofText.lines(Proof.of(model).get(0));
     assertTrue(
-        proof.get(0).endsWith("(3 brokers, 3 controllers) survives the loss of any one node"),
+        proof.get(0).contains("(3 brokers, 3 controllers) survives the loss of any one node: "),
         proof::toString);
     assertTrue(
         proof.stream().noneMatch(line -> line.contains("only to new topics")), proof::toString);

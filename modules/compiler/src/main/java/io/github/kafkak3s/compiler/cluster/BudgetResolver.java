@@ -15,6 +15,7 @@ import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.ReplicationRemedy;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.kafka.TopicReplication;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -94,18 +95,10 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
         .orElseThrow()
         .remedy(Pool.nodesOf(pools, Role.BROKER).size())
         .limitedTo(List.of(tightest.factorOption()));
+    String topic = tightest.internal() ? tightest.topics() : TopicReplication.DEFAULT_TOPIC;
     Finding finding = new Finding(
-        rule,
-        location,
-        ("%s=%s and %s=%s require every replica of %s to be in sync, so any broker restart "
-                + "blocks writes with acks=all")
-            .formatted(
-                tightest.minIsrOption(),
-                tightest.minIsr(),
-                tightest.factorOption(),
-                tightest.factor(),
-                tightest.topics()),
-        remedy.help());
+            rule, location, tightest.replicas().describeNoSpareReplica(topic), remedy.help())
+        .withConsequence(TopicReplication.NO_SPARE_REPLICA_CONSEQUENCE);
     findings.add(finding.withFix(remedy.fix(tightest.minIsrOption())));
   }
 

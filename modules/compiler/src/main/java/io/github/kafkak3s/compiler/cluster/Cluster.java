@@ -189,21 +189,18 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the running cluster is being or has been scaled up. The provisioner then adds
-   * replicas to existing topics.
+   * Returns whether the running cluster has got more controllers or a higher default replication
+   * factor. The provisioner then adds replicas to existing topics.
    */
   public boolean isScaledUp() {
     return hasDynamicQuorum() || previous.quorum().isScaledUp() || raisesDefaultReplicationFactor();
   }
 
-  /**
-   * Returns whether adding brokers to the running cluster raises its default replication factor.
-   */
+  /** Returns whether this change raises the default replication factor of the running cluster. */
   private boolean raisesDefaultReplicationFactor() {
     CommittedQuorumState formed = previous.quorum();
     return has(Feature.PROVISIONER_DEPLOYMENT)
         && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS_PROPERTY))
-        && formed.voters().size() < nodes().size()
         && formed.defaultReplicationFactor()
             < Integer.parseInt(
                 brokers().get(0).options().get(Replication.DEFAULT_FACTOR).strip())

@@ -13,8 +13,10 @@ import java.util.Set;
  *     provisioner's state file
  * @param removedNodeIds the node ids in the {@code removedNodeIds} lines of the provisioner's state
  *     file
- * @param internalReplicationFactors the replication factors of Kafka's internal topics, by config
- *     property
+ * @param racks the rack of each broker that has one and is not draining, by node id
+ * @param spreadsOverRacks whether the provisioner already spreads replicas over the racks
+ * @param internalReplicationFactors the replication factors and minimum ISRs of Kafka's internal
+ *     topics, by config property
  * @param raisesInternalTopicReplication whether the provisioner already adds replicas to the
  *     internal topics
  */
@@ -22,10 +24,11 @@ public record CommittedPlacement(
     Map<String, Integer> brokers,
     Set<Integer> addedOrDrainingNodeIds,
     Set<Integer> removedNodeIds,
-
+    Map<Integer, String> racks,
+    boolean spreadsOverRacks,
     Map<String, Integer> internalReplicationFactors,
     boolean raisesInternalTopicReplication) {
   /** The empty placement, for a cluster that has no committed bundle. */
   public static final CommittedPlacement NONE =
-      new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), false);
+      new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), false, Map.of(), false);
 }

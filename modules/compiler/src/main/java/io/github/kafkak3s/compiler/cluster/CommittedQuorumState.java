@@ -34,7 +34,10 @@ public record CommittedQuorumState(
         lists, isDynamic, images, defaultReplicationFactor, addsReplicasToExistingTopics);
   }
 
-  /** Returns whether Kafka nodes were added to the running cluster. */
+  /**
+   * Returns whether the running cluster has got more controllers or a higher default replication
+   * factor.
+   */
   public boolean isScaledUp() {
     return isDynamic || addsReplicasToExistingTopics;
   }

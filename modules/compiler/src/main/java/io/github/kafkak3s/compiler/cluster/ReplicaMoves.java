@@ -21,15 +21,18 @@ import java.util.TreeSet;
  * @param removedNodeIds the node ids of brokers that were removed from the cluster
  * @param formerReplicationFactors the topics whose replication factor was lowered, each with its
  *     former factor
- * @param raisesInternalTopicReplication whether the replication factor of an internal topic was
- *     raised
+ * @param raisesInternalTopicReplication whether the replication factor or the minimum ISR of an
+ *     internal topic was raised
+ * @param racks the rack of each broker by node id, if existing replicas must be spread over the
+ *     racks
  */
 public record ReplicaMoves(
     SortedSet<Integer> addedNodeIds,
     SortedSet<Integer> drainingNodeIds,
     SortedSet<Integer> removedNodeIds,
     SortedMap<String, Integer> formerReplicationFactors,
-    boolean raisesInternalTopicReplication) {
+    boolean raisesInternalTopicReplication,
+    SortedMap<Integer, String> racks) {
   /**
    * Determines the replica moves by comparing a cluster with its previously committed manifests.
    */
@@ -68,7 +71,13 @@ public record ReplicaMoves(
             .anyMatch(was ->
                 Digits.parseOrMinusOne(options.getOrDefault(was.getKey(), "").strip(), 9)
                     > was.getValue());
-    return new ReplicaMoves(added, draining, removed, shrinking, raisesInternalTopics);
+    return new ReplicaMoves(
+        added,
+        draining,
+        removed,
+        shrinking,
+        raisesInternalTopics,
+        new ZoneChange(cluster, committed, draining).racksToSpreadOver());
   }
 
   /**
@@ -78,6 +87,7 @@ public record ReplicaMoves(
     return !addedNodeIds.isEmpty()
         || !drainingNodeIds.isEmpty()
         || !removedNodeIds.isEmpty()
-        || raisesInternalTopicReplication;
+        || raisesInternalTopicReplication
+        || !racks.isEmpty();
   }
 }

@@ -114,6 +114,7 @@ final class TopicResolver {
     if (spec.find(TopicSpec.STATE).isPresent()) {
       boolean saysMore = spec.find(TopicSpec.PARTITIONS).isPresent()
           || spec.find(TopicSpec.REPLICATION_FACTOR).isPresent()
+          || spec.find(TopicSpec.EXEMPT_FROM_GUARANTEES).isPresent()
           || !spec.value(TopicSpec.CONFIG).isEmpty();
       if (saysMore) {
         findings.add(
@@ -161,6 +162,7 @@ final class TopicResolver {
                 .withConsequence(TopicReplication.TOO_FEW_BROKERS_CONSEQUENCE)));
     replication
         .findMinIsrOne()
+        .filter(message -> spec.find(TopicSpec.EXEMPT_FROM_GUARANTEES).isEmpty())
         .ifPresent(
             message -> findings.add(new Finding(MIN_ISR_ONE, minIsrLocation, message, remedy.help())
                 .withConsequence(TopicReplication.MIN_ISR_ONE_CONSEQUENCE)));

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 /** Reads the quorum, the brokers and the topics from a bundle's ConfigMaps. */
 final class StateReader {
   private static final String DEFAULT_FACTOR = "default.replication.factor";
-  private static final List<String> INTERNAL_FACTORS = List.of(
+  private static final List<String> INTERNAL_REPLICA_COUNTS = List.of(
+      "transaction.state.log.min.isr",
+      "share.coordinator.state.topic.min.isr",
       "offsets.topic.replication.factor",
       "transaction.state.log.replication.factor",
       "share.coordinator.state.topic.replication.factor");
@@ -126,13 +128,18 @@ final class StateReader {
 
   CommittedPlacement readPlacement() {
     Map<String, Integer> brokers = new HashMap<>();
+    Map<Integer, String> racks = new HashMap<>();
     for (NodeConfig node : nodes) {
       if (node.isBroker()) {
-        node.number("node.id").ifPresent(id -> brokers.put(node.pod(), id));
+        node.number("node.id").ifPresent(id -> {
+          brokers.put(node.pod(), id);
+          node.find("broker.rack").ifPresent(rack -> racks.put(id, rack));
+        });
       }
     }
+    racks.keySet().removeAll(state.nodeIds(Kind.DRAIN));
     Map<String, Integer> internalFactors = new HashMap<>();
-    for (String property : INTERNAL_FACTORS) {
+    for (String property : INTERNAL_REPLICA_COUNTS) {
       highest(property, nodes).ifPresent(factor -> internalFactors.put(property, factor));
     }
     Set<Integer> addedOrDraining = state.nodeIds(Kind.ADDED);
@@ -141,6 +148,8 @@ final class StateReader {
         brokers,
         addedOrDraining,
         state.nodeIds(Kind.REMOVED),
+        racks,
+        !state.racks().isEmpty(),
         internalFactors,
         state.has(Kind.REPLICATE, "__consumer_offsets"));
   }

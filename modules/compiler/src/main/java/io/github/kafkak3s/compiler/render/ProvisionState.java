@@ -14,6 +14,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
+import io.github.kafkak3s.compiler.spec.TopicSpec;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
@@ -34,8 +35,8 @@ public final class ProvisionState {
 
   private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_BOOTSTRAP_SERVERS = 3;
-  static final Pattern TOPIC_OR_USER_LINE =
-      Pattern.compile("(?m)^(?:topic|replaces|shrink|group|user|allow|deny) (\\S+).*\n");
+  static final Pattern TOPIC_OR_USER_LINE = Pattern.compile(
+      "(?m)^(?:topic|unguaranteed|replaces|shrink|group|user|allow|deny) (\\S+).*\n");
 
   private ProvisionState() {}
 
@@ -87,6 +88,7 @@ public final class ProvisionState {
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
       appendSettingsAndNewline(topic.config(), text);
+      appendExemption(cluster, topic, text);
     }
     cluster
         .groups()
@@ -101,6 +103,18 @@ public final class ProvisionState {
           security.users().forEach(user -> appendUser(user, text));
         });
     return new NameSections(cluster).arrange(text.toString(), TOPIC_OR_USER_LINE, "");
+  }
+
+  /** The provisioner ignores this line. It is there for the plan and for {@code lint}. */
+  private static void appendExemption(Cluster cluster, Topic topic, StringBuilder text) {
+    cluster
+        .spec()
+        .value(KafkaSpec.TOPICS)
+        .get(topic.name())
+        .value()
+        .optionalValue(TopicSpec.EXEMPT_FROM_GUARANTEES)
+        .map(reason -> URLEncoder.encode(reason.strip().replaceAll("\\s+", " "), UTF_8))
+        .ifPresent(reason -> text.append("unguaranteed " + topic.name() + " " + reason + "\n"));
   }
 
   private static void appendDefaultQuotas(Cluster cluster, StringBuilder text) {
@@ -131,6 +145,11 @@ public final class ProvisionState {
     if (moves.raisesInternalTopicReplication() && !cluster.isScaledUp()) {
       ScaleUpState.appendInternalTopicReplication(cluster, text);
     }
+    if (cluster.has(Feature.MATCHED_REPLICAS)) {
+      String factor = cluster.controllers().get(0).options().get("default.replication.factor");
+      text.append("factor " + factor.strip() + "\n");
+    }
+    moves.racks().forEach((id, rack) -> text.append("rack " + id + " " + rack + "\n"));
     moves.addedNodeIds().forEach(id -> text.append("added " + id + "\n"));
     moves.drainingNodeIds().forEach(id -> text.append("drain " + id + "\n"));
     moves.removedNodeIds().forEach(id -> text.append("removed " + id + "\n"));

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 /**
  * The {@code guarantees} section, which declares how many simultaneous failures the cluster must
- * survive. Only the linter uses it.
+ * survive. It changes no manifest.
  */
 public final class GuaranteesSpec extends SpecSection<GuaranteesSpec> {
   static final SectionType<GuaranteesSpec> SECTION_TYPE =
@@ -24,7 +24,7 @@ public final class GuaranteesSpec extends SpecSection<GuaranteesSpec> {
       Durability.SECTION_TYPE,
       "none",
       "How many failures the cluster must tolerate without losing acknowledged records, even if"
-          + " the failed nodes' disks are lost.");
+          + " the failed nodes' disks are lost. It needs a higher `min.insync.replicas` than this number.");
   public static final Field<GuaranteesSpec, ToleratedFailures> CONTROL = SECTION_TYPE.optional(
       "control",
       ToleratedFailures.SECTION_TYPE,

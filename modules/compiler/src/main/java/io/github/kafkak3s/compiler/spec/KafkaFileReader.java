@@ -77,6 +77,13 @@ public final class KafkaFileReader {
 
   private KafkaFileReader() {}
 
+  /** Reads and parses a kafka.yaml. See {@link #read(SourceFiles, String, Findings)}. */
+  public static Optional<List<KafkaFile>> read(SourceFiles sources, Findings findings) {
+    return sources
+        .read(sources.kafkaYaml(), findings)
+        .flatMap(text -> read(sources, text, findings));
+  }
+
   /** Parses the text of a kafka.yaml whose path is relative to the working directory. */
   public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
     return read(new SourceFiles(Path.of(""), Path.of(file)), text, findings);

@@ -27,7 +27,7 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
   public static final Field<TopicSpec, Integer> REPLICATION_FACTOR = SECTION_TYPE.optional(
       "replicationFactor",
       ValueTypes.integer(1, 1000),
-      "`default.replication.factor` when the topic is created",
+      "`default.replication.factor`, which never removes replicas",
       "The replication factor. Changing it adds or removes replicas of an existing topic.");
   public static final Field<TopicSpec, Map<String, Option>> CONFIG = SECTION_TYPE.optional(
       "config",
@@ -37,6 +37,13 @@ public final class TopicSpec extends SpecSection<TopicSpec> {
       "Topic config properties, validated against the Kafka version. All other properties"
           + " use the cluster's defaults, so overrides set by hand are removed, unless that would"
           + " delete records.");
+  public static final Field<TopicSpec, String> EXEMPT_FROM_GUARANTEES = SECTION_TYPE.optional(
+      "exemptFromGuarantees",
+      ValueTypes.text("non-empty text", "\\s*\\S[\\s\\S]*"),
+      "the topic is covered",
+      "The reason why this topic may be unavailable or lose records, for example because it is a"
+          + " cache. `guarantees` and the failure proof then cover only the other topics.");
+
   public static final Field<TopicSpec, State> STATE = SECTION_TYPE.optional(
       "state",
       ValueTypes.choice(State.values()),

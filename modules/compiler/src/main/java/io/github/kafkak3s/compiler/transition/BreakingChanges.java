@@ -129,6 +129,15 @@ final class BreakingChanges {
     return isError;
   }
 
+  /** Adds a step that announces replica moves, with the command that waits for them. */
+  void addReplicaMoveStep(String move) {
+    addStep(
+        TransitionRules.ROLLING_RESTART,
+        move
+            + ". To wait until the replicas have moved, run mvn kafka-k3s:status -Dkafka-k3s.wait=600"
+            + environmentOption());
+  }
+
   /** Adds a manual step that has no single command to run. */
   void addStep(Rule rule, String instruction) {
     addStep(rule, instruction, "");

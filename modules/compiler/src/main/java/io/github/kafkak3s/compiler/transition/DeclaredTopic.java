@@ -11,6 +11,7 @@ import java.util.Set;
 /**
  * A topic that a bundle declares, with the cluster's defaults applied.
  *
+ * @param getsMissingReplicas whether the provisioner adds replicas until the topic has that many
  * @param config the topic's own overrides, sorted by name
  * @param defaults the brokers' retention defaults
  * @param requests the reductions of its retention that the bundle requests
@@ -19,6 +20,7 @@ public record DeclaredTopic(
     StateLine line,
     int partitions,
     int replicas,
+    boolean getsMissingReplicas,
     Map<String, String> config,
     TopicRetention defaults,
     TopicRetention retention,
@@ -27,6 +29,7 @@ public record DeclaredTopic(
   static Map<String, DeclaredTopic> byName(IndexedBundle bundle) {
     int partitions = defaultCount(bundle, "num.partitions");
     int replicas = defaultCount(bundle, "default.replication.factor");
+    boolean followsDefault = bundle.desiredState().replicatesDeclaredTopics();
     TopicRetention defaults = BrokerRetention.of(bundle);
     Map<String, Set<RetentionRequest>> requests = RetentionRequest.byTopic(bundle.desiredState());
     Map<String, DeclaredTopic> topics = new HashMap<>();
@@ -39,6 +42,7 @@ public record DeclaredTopic(
                 line,
                 line.number(StateLine.PARTITIONS).orElse(partitions),
                 line.number(StateLine.REPLICAS).orElse(replicas),
+                followsDefault || line.number(StateLine.REPLICAS).isPresent(),
                 config,
                 defaults,
                 defaults.with(config),

@@ -2,17 +2,11 @@ package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.MIN_ISR_CHANGE_IGNORED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NOT_RETROACTIVE;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CHANGED;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
-import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
-import io.github.kafkak3s.manifests.provisioner.StateFile;
-import io.github.kafkak3s.manifests.provisioner.StateLine;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +21,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
 
   private static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
-  private static final Map<String, String> INTERNAL_TOPICS_BY_PREFIX = internalTopicsByPrefix();
+  static final Map<String, String> INTERNAL_TOPICS_BY_PREFIX = internalTopicsByPrefix();
 
   private static Map<String, String> internalTopicsByPrefix() {
     Map<String, String> topics = new LinkedHashMap<>();
@@ -39,7 +33,7 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
 
   void checkChanges() {
     new MetadataVersionChanges(before, after, breaking).checkChanges();
-    compareReplicationFactors();
+
     INTERNAL_TOPICS_BY_PREFIX.forEach(this::compareInternalTopic);
     if (isChanged(PARTITIONS)) {
       breaking.addStep(
@@ -181,44 +175,5 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
     boolean hasDefault = INTERNAL_TOPICS_BY_PREFIX.keySet().stream().anyMatch(option::startsWith)
         && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
     return facts.explicitSetting(option, hasDefault ? facts.defaultOf(option) : "");
-  }
-
-  /**
-   * Adds a manual step if a default replication factor changes, because Kafka applies the new value
-   * only to new topics.
-   */
-  private void compareReplicationFactors() {
-    if (isUpdatedByProvisioner(StateFile.ALL_OTHER_TOPICS, StateLine.REPLICAS)
-        && isChanged(DEFAULT_REPLICATION_FACTOR)) {
-      return;
-    }
-    Map<String, List<String>> topicsByKeptFactor = new LinkedHashMap<>();
-    Map<String, String> factors = new LinkedHashMap<>();
-    INTERNAL_TOPICS_BY_PREFIX.forEach(
-        (prefix, topic) -> factors.put(prefix + "replication.factor", topic));
-    factors.put(DEFAULT_REPLICATION_FACTOR, "existing topics with default settings");
-    factors.forEach((option, topics) -> {
-      boolean isRaised = isUpdatedByProvisioner(topics, StateLine.REPLICAS)
-          && Digits.parseOrMinusOne(settingValue(after, option), 4)
-              > Digits.parseOrMinusOne(settingValue(before, option), 4);
-      if (isChanged(option) && !isRaised) {
-        topicsByKeptFactor
-            .computeIfAbsent(
-                "%s instead of %s"
-                    .formatted(settingValue(before, option), settingValue(after, option)),
-                any -> new ArrayList<>())
-            .add(topics);
-      }
-    });
-    if (!topicsByKeptFactor.isEmpty()) {
-      List<String> kept = new ArrayList<>();
-      topicsByKeptFactor.forEach(
-          (factor, topics) -> kept.add("The replication factor stays at %s for %s"
-              .formatted(factor, Texts.joinWithAnd(topics))));
-      breaking.addStep(
-          REPLICATION_CHANGED,
-          "the new replication factor applies only to new topics. " + String.join(". ", kept)
-              + ". To change an existing topic, set its replicationFactor in spec.topics");
-    }
   }
 }

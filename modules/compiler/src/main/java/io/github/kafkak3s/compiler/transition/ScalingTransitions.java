@@ -1,7 +1,6 @@
 package io.github.kafkak3s.compiler.transition;
 
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.BROKER_REMOVED;
-import static io.github.kafkak3s.core.diagnostics.TransitionRules.ROLLING_RESTART;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -20,7 +19,7 @@ import java.util.stream.IntStream;
  * change will move.
  */
 record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingChanges breaking) {
-  private static final String WAIT_COMMAND = "mvn kafka-k3s:status -Dkafka-k3s.wait=600";
+
   private static final String EMPTY_STATUS = "\"empty, safe to remove\"";
 
   /**
@@ -150,28 +149,22 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> drained = podsWithNewStateLine(Kind.DRAIN);
     if (after.desiredState().replicatesAllTopics()
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
-      addWaitStep(
+      breaking.addReplicaMoveStep(
           "after you deploy this change, the new pods join the running cluster, and partition "
               + "replicas are copied to them automatically. The existing pods restart if their config"
               + " changes");
     } else if (!added.isEmpty()) {
-      addWaitStep("after you deploy this change, some of the existing partition replicas and "
-          + "leaders are moved automatically to "
-          + BrokerTransitions.joinAbbreviated(added));
+      breaking.addReplicaMoveStep(
+          "after you deploy this change, some of the existing partition replicas and "
+              + "leaders are moved automatically to "
+              + BrokerTransitions.joinAbbreviated(added));
     }
     if (!drained.isEmpty()) {
-      addWaitStep(
+      breaking.addReplicaMoveStep(
           ("after you deploy this change, the partition replicas on %s are moved automatically "
                   + "to the other brokers")
               .formatted(BrokerTransitions.joinAbbreviated(drained)));
     }
-  }
-
-  private void addWaitStep(String move) {
-    breaking.addStep(
-        ROLLING_RESTART,
-        move + ". To wait until the replicas have moved, run " + WAIT_COMMAND
-            + breaking.environmentOption());
   }
 
   private List<String> podsWithNewStateLine(Kind kind) {

@@ -83,8 +83,14 @@ public record TopicDifference(
     return changedCount(StateLine.PARTITIONS, DeclaredTopic::partitions);
   }
 
-  /** Returns the new replication factor, if it is declared and differs. */
+  /** Returns the new replication factor, if the provisioner adds or removes replicas. */
   public OptionalInt changedReplicas() {
+    if (kind == DifferenceKind.CHANGED) {
+      DeclaredTopic now = after.orElseThrow();
+      if (now.getsMissingReplicas() && now.replicas() > before.orElseThrow().replicas()) {
+        return OptionalInt.of(now.replicas());
+      }
+    }
     return changedCount(StateLine.REPLICAS, DeclaredTopic::replicas);
   }
 

@@ -329,6 +329,7 @@ public final class Transitions {
     new BrokerTransitions(before, after, breaking).checkChanges();
     ImmutableSettings kept = new ImmutableSettings(before, after, breaking);
     if (!cannotGrow) {
+      new ReplicationTransitions(before, after, breaking).checkChanges();
       kept.checkChanges();
     }
     keptMinIsr = kept.findRetainedMinIsr();

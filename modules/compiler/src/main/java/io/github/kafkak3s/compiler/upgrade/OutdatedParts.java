@@ -124,6 +124,7 @@ public record OutdatedParts(Cluster cluster) {
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
       case POLICY_KEEPS_VOLUMES_BOUND -> cluster.hasAdmissionPolicy();
       case CONTINUOUS_PROVISIONER, MANUAL_LOCKOUTS, DECLARED_RESTRICTIONS -> cluster.managesUsers();
+      case MATCHED_REPLICAS -> cluster.brokers().size() > 1;
       case RETENTION_REQUESTS, GUARDED_DELETIONS, HELD_CLEANUP_POLICY, PERMANENT_RECEIPTS ->
         !cluster.topics().isEmpty();
       case STABLE_ANTI_AFFINITY,

@@ -323,6 +323,12 @@ public enum Feature {
 
   BATCHED_CHANGES(
       provisioner(ProgramVersion.BATCHED_CHANGES).effect("sends its changes in batches")),
+  MATCHED_REPLICAS(
+      provisioner(ProgramVersion.MATCHED_REPLICAS)
+          .effect(
+              "adds replicas to declared topics that have fewer than the default replication factor")
+          .fixes(
+              "The old provisioner can raise min.insync.replicas before a topic has enough replicas, and does not spread replicas over new zones.")),
   SIMULTANEOUS_BACKUPS(
       backup(ProgramVersion.ONE_PASS).effect("backs up all brokers at the same time")),
   BACKUP_VERIFICATION(backup(ProgramVersion.ONE_PASS).effect("verifies the backups every night")),

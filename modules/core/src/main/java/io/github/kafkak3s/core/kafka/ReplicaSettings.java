@@ -15,6 +15,17 @@ public record ReplicaSettings(long factor, long minIsr) {
     return factor > 1 && spareReplicas() == 0;
   }
 
+  /**
+   * Returns the message of KK3501, for settings that {@linkplain #needsEveryReplica need every
+   * replica}.
+   *
+   * @param topic a description in the singular, such as {@code topic "orders"}
+   */
+  public String describeNoSpareReplica(String topic) {
+    return "%s has %s replicas and min.insync.replicas=%s, so no replica may be down"
+        .formatted(topic, factor, minIsr);
+  }
+
   /** Returns whether Kafka silently lowers the minimum ISR to the replication factor. */
   public boolean isMinIsrCapped() {
     return minIsr > factor;

@@ -32,6 +32,11 @@ record ReplicationEdit(
     List<String> sentences = new ArrayList<>(List.of(describeSettings()));
     describeLostDurability().ifPresent(sentences::add);
     describeHigherMinimum().or(this::describeReassignment).ifPresent(sentences::add);
+    targetsWhere((from, to) -> to.minIsr() != from.minIsr()).stream()
+        .findFirst()
+        .flatMap(
+            to -> source.stepForExistingTopic("min.insync.replicas", Long.toString(to.minIsr())))
+        .ifPresent(sentences::add);
     // Kafka caps the minimum at the number of replicas, and counts a new replica at once.
     if (!source.hasProvisioner()
         && !targetsWhere((from, to) -> from.isMinIsrCapped() && to.minIsr() > from.factor())

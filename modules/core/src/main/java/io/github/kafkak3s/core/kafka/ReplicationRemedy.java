@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * Chooses the advice for a finding about a replication factor or a minimum ISR, for every source of
@@ -80,7 +81,8 @@ public record ReplicationRemedy(
 
   /**
    * Returns the help text for sound settings that also meet a requirement, or empty if the existing
-   * brokers allow none. The settings have the highest minimum ISR, and then the fewest replicas.
+   * brokers allow none. The settings keep the minimum ISR if possible, and have the fewest
+   * replicas.
    */
   public Optional<String> helpToMeet(Predicate<ReplicaSettings> requirement) {
     Map<ReplicationProperties, ReplicaSettings> targets = new LinkedHashMap<>();
@@ -116,8 +118,12 @@ public record ReplicationRemedy(
 
   private Optional<ReplicaSettings> findSettings(
       ReplicaSettings start, Predicate<ReplicaSettings> requirement) {
-    for (long minIsr = start.minIsr(); minIsr >= SOUND_MIN_ISR; minIsr--) {
-      for (long factor = start.factor(); factor <= brokers; factor++) {
+    // Prefer a higher minimum to a lower one, because it weakens no record.
+    LongStream higher = LongStream.range(Math.max(start.minIsr(), SOUND_MIN_ISR), brokers);
+    LongStream lower =
+        LongStream.iterate(start.minIsr() - 1, each -> each >= SOUND_MIN_ISR, each -> each - 1);
+    for (long minIsr : LongStream.concat(higher, lower).toArray()) {
+      for (long factor = Math.max(start.factor(), minIsr + 1); factor <= brokers; factor++) {
         ReplicaSettings candidate = new ReplicaSettings(factor, minIsr);
         if (requirement.test(candidate)) {
           return Optional.of(candidate);

@@ -37,11 +37,19 @@ public enum ReplicationSource {
   /** Returns how an existing topic gets more replicas, or empty if the edit itself adds them. */
   Optional<String> reassignmentMethod() {
     return switch (this) {
-      case DECLARED_TOPIC -> Optional.empty();
-      case DECLARED_CONFIG -> Optional.of("with replicationFactor in spec.topics");
+      case DECLARED_TOPIC, DECLARED_CONFIG -> Optional.empty();
       case STRIMZI_TOPIC -> Optional.of("with Cruise Control or kafka-reassign-partitions.sh");
       case SCRIPT, BROKER_CONFIG -> Optional.of("with kafka-reassign-partitions.sh");
     };
+  }
+
+  /** Returns how an existing topic gets a config value, or empty if the edit itself sets it. */
+  public Optional<String> stepForExistingTopic(String property, String value) {
+    return this == SCRIPT
+        ? Optional.of(
+            "The command affects only new topics, so also run kafka-configs.sh --alter --topic <name> --add-config %s=%s for an existing topic"
+                .formatted(property, value))
+        : Optional.empty();
   }
 
   /** Returns whether the provisioner adds the replicas, which keeps a topic writable meanwhile. */

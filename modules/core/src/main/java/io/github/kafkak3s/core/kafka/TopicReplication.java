@@ -22,6 +22,9 @@ public record TopicReplication(
     Optional<ReplicaSettings> defaults,
     int brokers,
     boolean hasAllBrokers) {
+  /** The description of a topic that sets no replication settings. */
+  public static final String DEFAULT_TOPIC = "a topic with default settings";
+
   public static final String TOO_FEW_BROKERS_CONSEQUENCE =
       "Kafka does not create the topic (InvalidReplicationFactorException)";
   public static final String NO_SPARE_REPLICA_CONSEQUENCE =
@@ -51,8 +54,7 @@ public record TopicReplication(
     if (isInherited || !settings().needsEveryReplica()) {
       return Optional.empty();
     }
-    return Optional.of("%s has %s replicas and min.insync.replicas=%s, so no replica may be down"
-        .formatted(name, settings().factor(), settings().minIsr()));
+    return Optional.of(settings().describeNoSpareReplica(name));
   }
 
   /** Describes a single replica in a cluster of several brokers (KK3503). */

@@ -97,7 +97,7 @@ record FailureModel(
           // Skip a topic with more replicas than brokers. It cannot be created, so it has no data
           // to lose.
           if (each.replicas() <= countBrokers()) {
-            visitReplicaLosses(sets, each, each.replicas(), visitor);
+            visitReplicaLosses(sets, each, each.failuresThatLoseRecords(), visitor);
           }
         }
       }
@@ -144,8 +144,14 @@ record FailureModel(
       PodSetEnumerator sets, TopicGroup topicGroup, int lostReplicas, BreakingSetVisitor visitor) {
     int[] inRack = new int[countRacks()];
     long bits = 0;
+    // A draining broker keeps its replicas only if too few other brokers can take them.
+    int staying = podGroups.stream()
+        .filter(kind -> kind.isBroker() && !kind.isDraining())
+        .mapToInt(PodGroup::size)
+        .sum();
     for (int kind = 0; kind < podGroups.size(); kind++) {
-      if (podGroups.get(kind).isBroker()) {
+      boolean isEmptied = podGroups.get(kind).isDraining() && staying >= topicGroup.replicas();
+      if (podGroups.get(kind).isBroker() && !isEmptied) {
         bits |= 1L << kind;
         inRack[podGroups.get(kind).rack()] += podGroups.get(kind).size();
       }

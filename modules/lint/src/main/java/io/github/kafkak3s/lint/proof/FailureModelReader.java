@@ -11,6 +11,7 @@ import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ final class FailureModelReader {
   private final List<DisruptionBudget> budgets = new ArrayList<>();
   private final List<OptionalInt> evictable = new ArrayList<>();
   private final Set<Integer> voterIds;
+  private final Set<Integer> drainingIds;
 
   FailureModelReader(ManifestModel bundle, KafkaCluster cluster) {
     this.bundle = bundle;
@@ -42,6 +44,7 @@ final class FailureModelReader {
       }
     }
     this.voterIds = cluster.voters().isPresent() ? cluster.voters().get().ids() : Set.of();
+    this.drainingIds = bundle.provisionerStateOf(cluster).nodeIds(StateLine.Kind.DRAIN);
   }
 
   /**
@@ -117,6 +120,7 @@ final class FailureModelReader {
       List<Object> key = List.of(
           node.workload(),
           node.isBroker(),
+          isDraining(node),
           isVoter(node),
           rack(node),
           hasEphemeralStorage(node),
@@ -137,6 +141,7 @@ final class FailureModelReader {
       kinds.add(new PodGroup(
           nodes.stream().map(KafkaNode::podName).toList(),
           first.isBroker(),
+          isDraining(first),
           isVoter(first),
           racks.indexOf(rack(first)),
           workloads.indexOf(first.workload()),
@@ -181,16 +186,38 @@ final class FailureModelReader {
   }
 
   /**
-   * Returns the topics that the bundle creates. If the bundle has several Kafka clusters, the list
-   * is empty, because it is unknown which cluster each topic belongs to.
+   * Returns the topics that the bundle creates, without the exempt topics. If the bundle has
+   * several Kafka clusters, the list is empty, because it is unknown which cluster each topic
+   * belongs to.
    */
   List<DeclaredTopic> createdTopics() {
+    return allCreatedTopics().stream()
+        .filter(topic -> topic.exemption().isEmpty())
+        .toList();
+  }
+
+  /**
+   * Returns the reason for each topic that is exempt from the proof, by the topic's description.
+   */
+  Map<String, String> exemptions() {
+    Map<String, String> reasons = new LinkedHashMap<>();
+    for (DeclaredTopic topic : allCreatedTopics()) {
+      topic.exemption().ifPresent(reason -> reasons.put(TopicGroup.nameOf(topic), reason));
+    }
+    return reasons;
+  }
+
+  private List<DeclaredTopic> allCreatedTopics() {
     List<DeclaredTopic> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
       made.addAll(bundle.provisionedTopics());
       made.addAll(bundle.scriptedTopics());
     }
     return made;
+  }
+
+  private boolean isDraining(KafkaNode node) {
+    return drainingIds.contains(node.nodeId().orElseThrow());
   }
 
   private boolean isVoter(KafkaNode node) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import java.util.Locale;
 
 /** A type of failure that the fault-tolerance analysis counts. */
@@ -17,6 +18,14 @@ public enum FailureType {
   ROLL,
   /** Pod failures during a node drain that evicts as many pods as the disruption budgets allow. */
   DRAIN;
+
+  /** Returns the failures that a guarantee counts. With a count of 0, the domain is irrelevant. */
+  public static FailureType of(AvailabilityGuarantee guarantee) {
+    if (guarantee.toleratedFailures() == 0) {
+      return POD;
+    }
+    return guarantee.domain() == AvailabilityGuarantee.FailureDomain.NODE ? NODE : ZONE;
+  }
 
   /** Returns the name used in reports. */
   public String reportName() {

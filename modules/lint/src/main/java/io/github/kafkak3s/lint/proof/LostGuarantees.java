@@ -25,9 +25,8 @@ public final class LostGuarantees {
   private final Set<String> sentences = new LinkedHashSet<>();
   private final Map<String, TopicGroup> formerTopics = new HashMap<>();
 
-  /** The replication settings of a topic before and after the change. */
-  private record ReplicationChange(
-      int formerReplicas, int formerMinIsr, int replicas, int minIsr) {}
+  /** The replication settings of a topic before and after the change, without its name. */
+  private record ReplicationChange(TopicGroup was, TopicGroup now) {}
 
   private LostGuarantees(TopicProofs before, TopicProofs after) {
     this.before = before;
@@ -54,7 +53,12 @@ public final class LostGuarantees {
     before
         .powerCut()
         .ifPresent(was -> after.powerCut().ifPresent(now -> comparePowerCuts(was, now)));
-    compareUncleanElections();
+    Map<String, String> formerExemptions = before.exemptions();
+    after.exemptions().forEach((topic, reason) -> {
+      if (!formerExemptions.containsKey(topic)) {
+        sentences.add(Proof.describeExemption(topic, reason));
+      }
+    });
     if (after.needsManualRecovery() && !before.needsManualRecovery()) {
       sentences.add(Proof.MANUAL_RECOVERY_CAVEAT);
     }
@@ -63,7 +67,7 @@ public final class LostGuarantees {
       TopicGroup was = formerTopics.get(formerNameOf(now.name()));
       topicsByChange
           .computeIfAbsent(
-              new ReplicationChange(was.replicas(), was.minIsr(), now.replicas(), now.minIsr()),
+              new ReplicationChange(was.withName(""), now.withName("")),
               any -> new LinkedHashSet<>())
           .add(now.name());
     }
@@ -93,26 +97,21 @@ public final class LostGuarantees {
     }
   }
 
-  private void compareUncleanElections() {
-    Set<String> former = before.topicsWithUncleanElections();
-    Set<String> names = after.topicsWithUncleanElections();
-    names.removeIf(name -> former.contains(formerNameOf(name)));
-    if (!names.isEmpty()) {
-      sentences.add(
-          "an out-of-sync replica can become the leader, which loses acknowledged records (%s)"
-              .formatted(join(names)));
-    }
-  }
-
   private void compareReplication(ReplicationChange change, String names) {
-    TopicGroup was = new TopicGroup(names, change.formerReplicas(), change.formerMinIsr());
-    TopicGroup now = new TopicGroup(names, change.replicas(), change.minIsr());
+    TopicGroup was = change.was().withName(names);
+    TopicGroup now = change.now().withName(names);
     for (Capability guarantee : Capability.values()) {
       describeLoss(
               guarantee,
               before.smallestFailures(was, guarantee),
               failuresAfter(was, now, guarantee))
           .ifPresent(sentences::add);
+    }
+    // With a minimum of 1, an unclean election needs no fewer failures, but it needs no lost disk.
+    if (now.electsUncleanly() && !was.electsUncleanly() && was.minIsr() == 1) {
+      sentences.add(
+          "an out-of-sync replica can become the leader, which loses acknowledged records (%s)"
+              .formatted(names));
     }
     if (now.minIsr() < was.minIsr() && now.minIsr() < now.replicas()) {
       sentences.add("a write can be acknowledged by %s instead of %s replicas (%s)"

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param pods the pod names; never empty
  * @param isBroker whether the pods are brokers
+ * @param isDraining whether the provisioner moves the replicas of these brokers to other brokers
  * @param isVoter whether the pods are quorum voters
  * @param rack the index of the pods' rack. All brokers without a rack share one index
  * @param workload the index of the pods' workload
@@ -17,6 +18,7 @@ import java.util.List;
 record PodGroup(
     List<String> pods,
     boolean isBroker,
+    boolean isDraining,
     boolean isVoter,
     int rack,
     int workload,

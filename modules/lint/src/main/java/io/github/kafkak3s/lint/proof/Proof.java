@@ -35,6 +35,7 @@ import java.util.function.Function;
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
  * @param needsManualRecovery whether the agent's elections and restarts are turned off
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
+ * @param exemptions the reason for each topic that the proof leaves out, by the topic's description
  * @param k3s the parts of K3s that can fail together with a node
  * @param powerCut the result of a power cut of all nodes, or empty if it is unknown
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
@@ -53,6 +54,7 @@ public record Proof(
     boolean waitsForReplicas,
     boolean needsManualRecovery,
     String jwksUrl,
+    Map<String, String> exemptions,
     K3sDependencies k3s,
     Optional<PowerCut> powerCut,
     Optional<String> blockers,
@@ -126,15 +128,20 @@ public record Proof(
         cluster.brokers().size(),
         cluster.controllers().size(),
         cluster.nodesWithUnknownRoles().size(),
-        bundle.provisionerAddsMissingReplicas(cluster),
+        bundle.provisionerStateOf(cluster).replicatesAllTopics(),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
         needsManualRecovery(cluster),
         findJwksUrl(cluster),
+        reader.exemptions(),
         K3sDependencies.of(cluster, bundle.context().nodes()),
         gap.isPresent() ? Optional.empty() : PowerCut.of(bundle, cluster, reader.createdTopics()),
         blockers,
         model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
         model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
+  }
+
+  static String describeExemption(String topic, String reason) {
+    return "%s is exempt from the guarantees: %s".formatted(topic, reason);
   }
 
   static boolean needsManualRecovery(KafkaCluster cluster) {
@@ -195,6 +202,7 @@ public record Proof(
         && !smallestFailures.getOrDefault(Capability.WRITES, Map.of()).isEmpty()) {
       sentences.add(NEW_TOPICS_ONLY_CAVEAT);
     }
+    exemptions.forEach((topic, reason) -> sentences.add(describeExemption(topic, reason)));
     powerCut.ifPresent(each -> sentences.addAll(each.describe()));
     if (needsManualRecovery) {
       sentences.add(MANUAL_RECOVERY_CAVEAT);

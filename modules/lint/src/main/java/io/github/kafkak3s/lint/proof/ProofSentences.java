@@ -20,10 +20,21 @@ final class ProofSentences {
    * down}.
    */
   static String describeFailure(Capability promise, FailureType failure, MinimalFailure smallest) {
-    String broken = promise == Capability.DURABILITY
-        ? "acknowledged records are lost"
-        : describeOutage(List.of(promise));
-    return broken + " " + smallest.describeCondition(failure, promise == Capability.DURABILITY)
+    String broken = describeOutage(List.of(promise));
+    boolean areDisksLost = false;
+    if (promise == Capability.DURABILITY) {
+      AffectedComponent cause = smallest.cause();
+      areDisksLost = !cause.electsUncleanly();
+      if (cause.electsUncleanly()) {
+        broken = "an unclean leader election can lose acknowledged records";
+      } else if (cause.minIsr() < cause.replicas()) {
+        // The loss also needs the other replicas to be behind.
+        broken = "acknowledged records can be lost";
+      } else {
+        broken = "acknowledged records are lost";
+      }
+    }
+    return broken + " " + smallest.describeCondition(failure, areDisksLost)
         + affectedTopicsSuffix(smallest);
   }
 

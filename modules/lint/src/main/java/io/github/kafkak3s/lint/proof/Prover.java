@@ -65,7 +65,7 @@ final class Prover {
     recordZoneFailures(pods, cause);
     recordPlannedDowntime(FailureType.ROLL, pods, total, podsDownInRollingUpdate(pods), cause);
     int[] drained = new Drain(model, packing)
-        .worstEviction(pods, away -> PodPacker.sum(podsCountedAsLost(away, cause)));
+        .worstEviction(pods, away -> PodPacker.sum(podsCountedAsLost(away)));
     if (drained != null) {
       recordPlannedDowntime(FailureType.DRAIN, pods, total, drained, cause);
     }
@@ -131,7 +131,7 @@ final class Prover {
   /** Records how many more pods must fail while a rolling update or drain has taken others down. */
   private void recordPlannedDowntime(
       FailureType failure, int[] pods, int total, int[] downPods, AffectedComponent cause) {
-    int[] planned = podsCountedAsLost(downPods, cause);
+    int[] planned = podsCountedAsLost(downPods);
     int count = PodPacker.sum(planned);
     int[] rest = pods.clone();
     for (int kind = 0; kind < rest.length; kind++) {
@@ -146,19 +146,14 @@ final class Prover {
    * Returns the pods that a rolling update or drain has taken down and that count as lost for the
    * guarantee being checked.
    *
-   * <p>For durability, only some of these pods count, because they keep their disks. A broker lacks
-   * only the records that were acknowledged while it was down, and those records are on at least
-   * {@code min.insync.replicas} other brokers. A voter still has its log when it returns.
+   * <p>For durability, a pod counts only if it loses its data by restarting. Other pods merely fall
+   * behind, which the breaking sets already allow for.
    */
-  private int[] podsCountedAsLost(int[] downPods, AffectedComponent cause) {
+  private int[] podsCountedAsLost(int[] downPods) {
     int[] missing = downPods.clone();
-    int mayLack = cause.replicas() - cause.minIsr();
     for (int kind = 0; kind < missing.length; kind++) {
-      boolean isKept =
-          promise == Capability.DURABILITY && !model.podGroups().get(kind).isVolatile();
-      if (isKept) {
-        missing[kind] = Math.min(missing[kind], mayLack);
-        mayLack -= missing[kind];
+      if (promise == Capability.DURABILITY && !model.podGroups().get(kind).isVolatile()) {
+        missing[kind] = 0;
       }
     }
     return missing;

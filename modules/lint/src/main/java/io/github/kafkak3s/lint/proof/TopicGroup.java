@@ -7,18 +7,21 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
- * A group of topics with the same replication factor and {@code min.insync.replicas}.
+ * A group of topics with the same replication settings.
  *
  * @param name the description used in messages
  * @param replicas the replication factor, at least 1
  * @param minIsr the effective {@code min.insync.replicas}, between 1 and the replication factor
+ * @param electsUncleanly whether a replica that lacks acknowledged records can become the leader
  */
-public record TopicGroup(String name, int replicas, int minIsr) {
+public record TopicGroup(String name, int replicas, int minIsr, boolean electsUncleanly) {
   /** The description of topics that use the default settings. */
   public static final String DEFAULT_TOPICS_NAME = "default topics";
 
@@ -27,15 +30,41 @@ public record TopicGroup(String name, int replicas, int minIsr) {
   private static final String AUTO_CREATE = "auto.create.topics.enable";
   private static final int MAX_REPLICAS = 10_000;
 
-  /** Caps {@code minIsr} at the replication factor, as Kafka does. */
+  private static final String SHARE_STATE_PREFIX = "share.coordinator.state.topic";
+
+  /**
+   * Caps {@code minIsr} at the replication factor, as Kafka does. If every replica must acknowledge
+   * a write, no replica can lack a record, so an unclean election is harmless.
+   */
   public TopicGroup {
     minIsr = Math.max(1, Math.min(minIsr, replicas));
+    electsUncleanly &= minIsr < replicas;
+  }
+
+  /** Creates a group without unclean elections. */
+  public TopicGroup(String name, int replicas, int minIsr) {
+    this(name, replicas, minIsr, false);
+  }
+
+  /**
+   * Returns the fewest failed replicas that lose an acknowledged record. Followers may lag at any
+   * time, so a record is sure to be on only {@code min.insync.replicas} replicas. With unclean
+   * elections, the leader may be the only replica left in the ISR, and its successor then truncates
+   * the other replicas.
+   */
+  int failuresThatLoseRecords() {
+    return electsUncleanly ? 1 : minIsr;
+  }
+
+  TopicGroup withName(String otherName) {
+    return new TopicGroup(otherName, replicas, minIsr, electsUncleanly);
   }
 
   /**
    * Returns the default and internal topics, grouped by replication settings, or empty if their
    * settings are unknown. If the Kafka nodes have different settings, every variant is included.
-   * The share group state topic is omitted, because only share consumers need it.
+   * The share group state topic counts only if it is configured, because only share consumers need
+   * it.
    *
    * <p>Explicitly created topics use the controller's default replication factor, and auto-created
    * topics use the broker's. With Eligible Leader Replicas, the controllers'
@@ -74,23 +103,48 @@ public record TopicGroup(String name, int replicas, int minIsr) {
       Optional<Integer> runningMinIsr,
       List<DeclaredTopic> declaredTopics,
       boolean hasDefaults) {
-    Optional<Integer> least = runningMinIsr.isPresent() ? runningMinIsr : declaredMinIsr(cluster);
-    Optional<List<TopicGroup>> topics =
-        least.isPresent() ? of(cluster, least.get(), hasDefaults) : Optional.empty();
-    if (topics.isPresent()) {
+    List<Integer> minimums = runningMinIsr.map(List::of).orElseGet(() -> declaredMinIsrs(cluster));
+    List<TopicGroup> topics = new ArrayList<>();
+    for (int minIsr : minimums) {
+      Optional<List<TopicGroup>> builtIn = of(cluster, minIsr, hasDefaults);
+      if (builtIn.isEmpty()) {
+        return Optional.empty();
+      }
+      topics.addAll(builtIn.get());
       for (DeclaredTopic topic : declaredTopics) {
-        long replicas = topic
-            .replicationFactor()
-            .orElse(topic.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
-        // Skip topics with a replication factor above the broker count. Kafka rejects them, and
-        // rule KK3006 reports them.
-        if (replicas > 0 && replicas <= cluster.brokers().size()) {
-          long own = Math.min(topic.minIsr().orElse((long) least.get()), replicas);
-          topics.get().add(new TopicGroup(nameOf(topic), (int) replicas, (int) own));
-        }
+        ofDeclared(topic, topics.get(0).replicas(), minIsr, cluster).ifPresent(topics::add);
       }
     }
-    return topics;
+    return minimums.isEmpty() ? Optional.empty() : Optional.of(topics);
+  }
+
+  /** Returns whether a topic has no replication setting of its own. */
+  static boolean inheritsAllSettings(DeclaredTopic topic) {
+    return topic.replicationFactor().isEmpty()
+        && topic.minIsr().isEmpty()
+        && topic.allowsUncleanElections().isEmpty();
+  }
+
+  private static Optional<TopicGroup> ofDeclared(
+      DeclaredTopic topic, long defaultFactor, long defaultMinIsr, KafkaCluster cluster) {
+    long replicas = topic.replicationFactor().orElse(defaultFactor);
+    // Kafka rejects a replication factor above the broker count, and rule KK3006 reports it.
+    if (inheritsAllSettings(topic)
+        || replicas < 1
+        || replicas > cluster.brokers().size()) {
+      return Optional.empty();
+    }
+    return Optional.of(new TopicGroup(
+        nameOf(topic),
+        (int) replicas,
+        (int) Math.min(topic.minIsr().orElse(defaultMinIsr), replicas),
+        topic.allowsUncleanElections().orElseGet(() -> electsUncleanlyByDefault(cluster))));
+  }
+
+  static boolean electsUncleanlyByDefault(KafkaCluster cluster) {
+    return cluster.nodes().stream()
+        .anyMatch(node ->
+            node.declaredConfig().booleanValue(DeclaredTopic.UNCLEAN_ELECTION).orElse(false));
   }
 
   static String nameOf(DeclaredTopic topic) {
@@ -100,21 +154,20 @@ public record TopicGroup(String name, int replicas, int minIsr) {
         .orElse("topics created by a script");
   }
 
-  private static Optional<Integer> declaredMinIsr(KafkaCluster cluster) {
-    List<Long> least = new ArrayList<>();
+  /**
+   * Returns each {@code min.insync.replicas} that can apply, highest first. The list is empty if a
+   * value is unknown, or if the controllers are in another bundle.
+   */
+  private static List<Integer> declaredMinIsrs(KafkaCluster cluster) {
+    SortedSet<Integer> minimums = new TreeSet<>(Comparator.reverseOrder());
     for (KafkaNode node : nodesThatDetermineMinIsr(cluster)) {
       Optional<Long> number = readReplicaCount(node.declaredConfig(), MIN_ISR);
       if (number.isEmpty()) {
-        return Optional.empty();
+        return List.of();
       }
-      least.add(number.get());
+      minimums.add(number.get().intValue());
     }
-    // The list is empty if the controllers are in another bundle. Otherwise use the highest
-    // min.insync.replicas, which is the worst case for writes and does not affect reads or
-    // durability.
-    return least.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Collections.max(least).intValue());
+    return List.copyOf(minimums);
   }
 
   private static Optional<List<TopicGroup>> of(
@@ -140,8 +193,21 @@ public record TopicGroup(String name, int replicas, int minIsr) {
       if (!isKnown) {
         return Optional.empty();
       }
+      if (hasShareGroupState(options, cluster)) {
+        addInternalTopic(topics, "__share_group_state", options, SHARE_STATE_PREFIX, 0);
+      }
     }
+    boolean isUnclean = electsUncleanlyByDefault(cluster);
+    topics.replaceAll(each -> new TopicGroup(each.name, each.replicas, each.minIsr, isUnclean));
     return Optional.of(topics);
+  }
+
+  private static boolean hasShareGroupState(KafkaNodeConfig options, KafkaCluster cluster) {
+    String factor = SHARE_STATE_PREFIX + ".replication.factor";
+    return options
+            .findFirstExplicit(List.of(factor, SHARE_STATE_PREFIX + ".min.isr"))
+            .isPresent()
+        && options.longValue(factor).orElse(Long.MAX_VALUE) <= cluster.brokers().size();
   }
 
   private static List<KafkaNode> nodesThatDetermineMinIsr(KafkaCluster cluster) {
@@ -176,7 +242,7 @@ public record TopicGroup(String name, int replicas, int minIsr) {
   /** Adds a group of topics unless the list already has a group with the same settings. */
   private static void addIfDistinct(TopicGroup candidate, List<TopicGroup> topics) {
     for (TopicGroup known : topics) {
-      if (known.replicas == candidate.replicas && known.minIsr == candidate.minIsr) {
+      if (known.equals(candidate.withName(known.name))) {
         return;
       }
     }
@@ -191,6 +257,6 @@ public record TopicGroup(String name, int replicas, int minIsr) {
   }
 
   AffectedComponent toAffectedComponent() {
-    return new AffectedComponent(name, replicas, minIsr);
+    return new AffectedComponent(name, replicas, minIsr, electsUncleanly);
   }
 }

@@ -6,11 +6,9 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Proves the guarantees of a cluster for one group of topics at a time. */
 public final class TopicProofs {
@@ -52,9 +50,8 @@ public final class TopicProofs {
     TopicGroup defaults = topics.get(0);
     List<TopicGroup> all = new ArrayList<>(topics);
     declaredTopics.stream()
-        .filter(topic -> topic.replicationFactor().isEmpty() && topic.minIsr().isEmpty())
-        .forEach(topic -> all.add(
-            new TopicGroup(TopicGroup.nameOf(topic), defaults.replicas(), defaults.minIsr())));
+        .filter(TopicGroup::inheritsAllSettings)
+        .forEach(topic -> all.add(defaults.withName(TopicGroup.nameOf(topic))));
     return all;
   }
 
@@ -71,20 +68,9 @@ public final class TopicProofs {
     return PowerCut.of(bundle, cluster, declaredTopics);
   }
 
-  /** Returns the names of the topics for which an out-of-sync replica can become the leader. */
-  Set<String> topicsWithUncleanElections() {
-    String property = "unclean.leader.election.enable";
-    boolean isDefault = cluster.nodes().stream()
-        .anyMatch(node -> node.declaredConfig().booleanValue(property).orElse(false));
-    Set<String> names = new LinkedHashSet<>();
-    if (isDefault) {
-      names.add(TopicGroup.DEFAULT_TOPICS_NAME);
-    }
-    declaredTopics.stream()
-        .filter(topic -> Boolean.parseBoolean(
-            topic.config().getOrDefault(property, Boolean.toString(isDefault))))
-        .forEach(topic -> names.add(TopicGroup.nameOf(topic)));
-    return names;
+  /** Returns the reason for each exempt topic, by the topic's description. */
+  Map<String, String> exemptions() {
+    return new FailureModelReader(bundle, cluster).exemptions();
   }
 
   /**

@@ -54,13 +54,23 @@ final class JsonFormat {
       }
       promises.put(promise.displayName(), failures);
     }
-    return Json.object(
-        "file", tool.prefix() + proof.file(),
-        "cluster", proof.cluster(),
-        "brokers", proof.brokers(),
-        "controllers", proof.controllers(),
-        "gap", proof.unprovableReason().orElse(""),
-        "promises", promises);
+    Map<String, Object> json = Json.object(
+        "file",
+        tool.prefix() + proof.file(),
+        "cluster",
+        proof.cluster(),
+        "brokers",
+        proof.brokers(),
+        "controllers",
+        proof.controllers(),
+        "gap",
+        proof.unprovableReason().orElse(""),
+        "promises",
+        promises);
+    if (!proof.exemptions().isEmpty()) {
+      json.put("exemptions", proof.exemptions());
+    }
+    return json;
   }
 
   private static Map<String, Object> failureToJson(MinimalFailure smallest) {

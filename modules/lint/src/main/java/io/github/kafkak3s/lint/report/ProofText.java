@@ -33,7 +33,8 @@ public final class ProofText {
   /** Returns the lines of a proof. The first line is a self-contained summary. */
   public static List<String> lines(Proof proof) {
     ProofText text = new ProofText(proof);
-    text.lines.add(Texts.escapeInvisible(text.headline() + text.ignoredFlushInterval()));
+    text.lines.add(
+        Texts.escapeInvisible(text.headline() + text.exemptTopics() + text.ignoredFlushInterval()));
     if (proof.unprovableReason().isEmpty() && proof.blockers().isEmpty()) {
       if (text.toleratedFailures(FailureType.POD).orElse(0) > 0) {
         text.addColocatedPods();
@@ -72,7 +73,6 @@ public final class ProofText {
           + proof.unprovableReason().get();
     }
     OptionalInt pods = toleratedFailures(FailureType.POD);
-    OptionalInt nodes = toleratedFailures(FailureType.NODE);
     if (pods.isEmpty()) {
       return cluster
           + ": lint cannot tell which failures it survives. The finding KK1015 gives the reason";
@@ -80,23 +80,15 @@ public final class ProofText {
     if (pods.getAsInt() < 0) {
       return cluster + describeStartupFailure();
     }
-    if (pods.getAsInt() == 0) {
-      return cluster
-          + (toleratedFailures(FailureType.ROLL).orElse(0) < 0
-              ? " stops when a pod fails, and during each update"
-              : " does not survive the loss of a pod");
+    return cluster + " " + new SurvivalText(proof).describe();
+  }
+
+  private String exemptTopics() {
+    if (proof.exemptions().isEmpty() || proof.blockers().isPresent()) {
+      return "";
     }
-    if (nodes.isEmpty()) {
-      return cluster + " survives the loss of "
-          + describeFailureCount(pods.getAsInt(), FailureType.POD);
-    }
-    if (nodes.getAsInt() == 0) {
-      return cluster + " may not survive the loss of a node";
-    }
-    int zones = toleratedFailures(FailureType.ZONE).orElse(0);
-    return cluster + " survives the loss of "
-        + describeFailureCount(nodes.getAsInt(), FailureType.NODE)
-        + (zones > 0 ? ", and of " + describeFailureCount(zones, FailureType.ZONE) : "");
+    return ". The proof leaves out the exempt "
+        + MinimalFailure.joinNames(List.copyOf(proof.exemptions().keySet()));
   }
 
   /**
@@ -142,12 +134,6 @@ public final class ProofText {
         .map(ofPromise -> ofPromise.get(failure))
         .filter(smallest -> smallest != null && smallest.size() == size)
         .findFirst();
-  }
-
-  private static String describeFailureCount(int number, FailureType failure) {
-    return number == 1
-        ? "any one " + failure.reportName()
-        : "any " + number + " " + failure.reportName() + "s";
   }
 
   /**

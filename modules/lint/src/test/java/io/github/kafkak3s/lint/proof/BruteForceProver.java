@@ -121,7 +121,7 @@ record BruteForceProver(
             || topics.stream()
                 .anyMatch(topic -> topic.partitions().isEmpty()
                     || topic.partitions().stream().anyMatch(replicas -> (replicas & ~away) == 0));
-      case DURABILITY -> canLoseAcknowledgedRecord(failed | planned & volatilePods, planned);
+      case DURABILITY -> canLoseAcknowledgedRecord(failed | planned & volatilePods);
     };
   }
 
@@ -131,15 +131,15 @@ record BruteForceProver(
 
   /**
    * Returns whether an acknowledged record can be lost because all of its copies are on lost disks.
-   * This includes records that were written while some pods were down.
+   * Any replicas may have been behind when the record was written.
    */
-  private boolean canLoseAcknowledgedRecord(int disks, int planned) {
+  private boolean canLoseAcknowledgedRecord(int disks) {
     if (reformatsEmptyDisks && lacksQuorum(disks)) {
       return true;
     }
     for (Topic topic : topics) {
       for (int replicas : topic.partitions()) {
-        for (int lagging = planned & replicas; ; lagging = lagging - 1 & planned & replicas) {
+        for (int lagging = replicas; ; lagging = lagging - 1 & replicas) {
           int inSync = replicas & ~lagging;
           boolean isAcknowledged = Integer.bitCount(inSync) >= topic.minIsr();
           if (isAcknowledged && (inSync & ~disks) == 0) {

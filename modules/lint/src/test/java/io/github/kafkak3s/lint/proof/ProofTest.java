@@ -428,7 +428,7 @@ class ProofTest {
     MinimalFailure writes =
         dedicated.proof().smallestFailure(Capability.WRITES, FailureType.POD).orElseThrow();
     assertEquals(1, writes.size());
-    assertEquals(new AffectedComponent("default topics", 3, 3), writes.cause());
+    assertEquals(new AffectedComponent("default topics", 3, 3, false), writes.cause());
   }
 
   @Test

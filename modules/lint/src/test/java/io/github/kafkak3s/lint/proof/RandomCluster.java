@@ -114,6 +114,7 @@ final class RandomCluster {
       kinds.add(new PodGroup(
           names,
           maker.isBroker(),
+          false,
           maker.isVoter(),
           racks.indexOf(pod.rack()),
           pod.workloadIndex(),

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
 class ProofTextTest {
   private static final String CLUSTER = "kafka/k (3 brokers, 3 controllers)";
 
+  private static final String BOTH =
+      ": writes continue, and no record that was written with acks=all is lost";
+
   /** Returns the headline for a cluster that survives the given number of failures of each type. */
   private static String headline(Map<FailureType, Integer> toleratedFailures) {
     return lines(toleratedFailures).get(0);
@@ -59,6 +62,7 @@ class ProofTextTest {
         false,
         false,
         "",
+        Map.of(),
         K3sDependencies.UNKNOWN,
         Optional.empty(),
         Optional.empty(),
@@ -69,10 +73,10 @@ class ProofTextTest {
   @Test
   void headlineStatesToleratedFailures() {
     assertEquals(
-        CLUSTER + " survives the loss of any one node",
+        CLUSTER + " survives the loss of any one node" + BOTH,
         headline(Map.of(FailureType.POD, 1, FailureType.NODE, 1, FailureType.ZONE, 0)));
     assertEquals(
-        CLUSTER + " survives the loss of any 2 nodes, and of any one zone",
+        CLUSTER + " survives the loss of any 2 nodes, and of any one zone" + BOTH,
         headline(Map.of(FailureType.POD, 2, FailureType.NODE, 2, FailureType.ZONE, 1)));
     assertEquals(
         List.of(CLUSTER + " may not survive the loss of a node", "  k-0 can run on the same node"),
@@ -98,6 +102,7 @@ class ProofTextTest {
         false,
         false,
         "",
+        Map.of(),
         K3sDependencies.UNKNOWN,
         Optional.empty(),
         Optional.of("does not start (KK5001, KK5008)"),
@@ -129,6 +134,7 @@ class ProofTextTest {
             false,
             false,
             "",
+            Map.of(),
             K3sDependencies.UNKNOWN,
             Optional.empty(),
             Optional.empty(),

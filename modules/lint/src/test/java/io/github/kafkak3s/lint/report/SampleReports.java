@@ -142,7 +142,7 @@ final class SampleReports {
     MinimalFailure pods = new MinimalFailure(
         2, List.of(), List.of(List.of("k-0"), List.of(NEEDS_ESCAPING)), AffectedComponent.QUORUM);
     MinimalFailure roll = new MinimalFailure(
-        0, List.of("k-0"), List.of(), new AffectedComponent("__consumer_offsets", 1, 1));
+        0, List.of("k-0"), List.of(), new AffectedComponent("__consumer_offsets", 1, 1, false));
     Map<Capability, Map<FailureType, MinimalFailure>> breaks = new EnumMap<>(Capability.class);
     breaks.put(Capability.WRITES, Map.of(FailureType.POD, pods, FailureType.ROLL, roll));
     breaks.put(Capability.CONTROL, Map.of());
@@ -157,6 +157,7 @@ final class SampleReports {
             false,
             false,
             "",
+            Map.of(),
             K3sDependencies.UNKNOWN,
             Optional.empty(),
             Optional.empty(),
@@ -172,6 +173,7 @@ final class SampleReports {
             false,
             false,
             "",
+            Map.of(),
             K3sDependencies.UNKNOWN,
             Optional.empty(),
             Optional.empty(),

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param partitions the partition count, if given as a number
  * @param replicationFactor the replication factor, if given as a number
  * @param config the topic's own config properties, in source order
+ * @param exemption the reason why kafka.yaml exempts the topic from its guarantees, if it does
  */
 public record DeclaredTopic(
     K8sObject object,
@@ -24,11 +25,24 @@ public record DeclaredTopic(
     Optional<String> name,
     Optional<Long> partitions,
     Optional<Long> replicationFactor,
-    Map<String, String> config) {
+    Map<String, String> config,
+    Optional<String> exemption) {
   public static final String MIN_ISR = "min.insync.replicas";
+  public static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
 
   public DeclaredTopic {
     config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
+  }
+
+  /** Creates a topic that is not exempt from guarantees. */
+  public DeclaredTopic(
+      K8sObject object,
+      SourceLocation location,
+      Optional<String> name,
+      Optional<Long> partitions,
+      Optional<Long> replicationFactor,
+      Map<String, String> config) {
+    this(object, location, name, partitions, replicationFactor, config, Optional.empty());
   }
 
   /** Names the topic in a finding, together with the object that declares it. */
@@ -43,6 +57,13 @@ public record DeclaredTopic(
   /** Returns the topic's own {@code min.insync.replicas}, if it is set. */
   public Optional<Long> minIsr() {
     return longValue(MIN_ISR);
+  }
+
+  /** Returns the topic's own {@code unclean.leader.election.enable}, if it is set. */
+  public Optional<Boolean> allowsUncleanElections() {
+    return Optional.ofNullable(config.get(UNCLEAN_ELECTION))
+        .map(String::strip)
+        .map(Boolean::valueOf);
   }
 
   /** Returns a config value, or empty if it is not set or is not an integer. */

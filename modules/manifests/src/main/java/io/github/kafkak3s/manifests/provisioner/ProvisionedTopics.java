@@ -15,21 +15,29 @@ public final class ProvisionedTopics {
   public static List<DeclaredTopic> findIn(List<K8sObject> configMaps) {
     List<DeclaredTopic> topics = new ArrayList<>();
     for (K8sObject configMap : configMaps) {
-      for (StateLine line : StateFile.of(List.of(configMap)).lines(StateLine.Kind.TOPIC)) {
+      StateFile part = StateFile.of(List.of(configMap));
+      for (StateLine line : part.lines(StateLine.Kind.TOPIC)) {
         if (!line.isAbsent()) {
-          topics.add(toTopic(configMap, line));
+          topics.add(toTopic(configMap, line, part.exemptionOf(line.name())));
         }
       }
     }
     return List.copyOf(topics);
   }
 
-  private static DeclaredTopic toTopic(K8sObject configMap, StateLine line) {
+  private static DeclaredTopic toTopic(
+      K8sObject configMap, StateLine line, Optional<String> exemption) {
     Map<String, String> config = line.settings();
     Optional<Long> partitions = removeCount(config, StateLine.PARTITIONS);
     Optional<Long> replicas = removeCount(config, StateLine.REPLICAS);
     return new DeclaredTopic(
-        configMap, line.location(), Optional.of(line.name()), partitions, replicas, config);
+        configMap,
+        line.location(),
+        Optional.of(line.name()),
+        partitions,
+        replicas,
+        config,
+        exemption);
   }
 
   private static Optional<Long> removeCount(Map<String, String> settings, String name) {

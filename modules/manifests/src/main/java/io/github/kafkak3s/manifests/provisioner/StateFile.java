@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -151,6 +152,37 @@ public final class StateFile {
   /** Returns whether the provisioner only reports differences. */
   public boolean isPaused() {
     return has(Kind.CORRECTIONS, "paused");
+  }
+
+  /** Returns the reason why the guarantees do not cover a topic, or empty if they cover it. */
+  public Optional<String> exemptionOf(String topic) {
+    return find(Kind.UNGUARANTEED, topic).map(StateFile::decodeReason);
+  }
+
+  private static String decodeReason(StateLine line) {
+    String encoded =
+        String.join(" ", line.arguments().subList(1, line.arguments().size()));
+    try {
+      return URLDecoder.decode(encoded, UTF_8);
+    } catch (IllegalArgumentException notEncoded) {
+      return encoded;
+    }
+  }
+
+  /** Returns the zone of each broker over which the provisioner spreads existing replicas. */
+  public Map<Integer, String> racks() {
+    Map<Integer, String> racks = new TreeMap<>();
+    for (StateLine line : lines(Kind.RACK)) {
+      if (line.arguments().size() > 1) {
+        line.nodeId().ifPresent(id -> racks.put(id, line.arguments().get(1)));
+      }
+    }
+    return racks;
+  }
+
+  /** Returns whether declared topics without a replication factor get missing replicas. */
+  public boolean replicatesDeclaredTopics() {
+    return replicatesAllTopics() || !lines(Kind.FACTOR).isEmpty();
   }
 
   /** Returns whether the provisioner adds missing replicas to all topics, as after a scale-up. */

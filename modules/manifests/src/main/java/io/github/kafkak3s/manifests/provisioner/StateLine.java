@@ -31,6 +31,12 @@ public record StateLine(Kind kind, List<String> arguments, SourceLocation locati
     CONTROLLER,
     /** {@code replicate * replicas=3}: the replication factor of undeclared topics. */
     REPLICATE,
+    /** {@code factor 3}: the least replication factor of the declared topics that set none. */
+    FACTOR,
+    /** {@code rack 3 zone-a}: the zone of a broker, if existing replicas are spread over zones. */
+    RACK,
+    /** {@code unguaranteed cache rebuilt+nightly}: an exempt topic, with the URL-encoded reason. */
+    UNGUARANTEED,
     /** {@code backup enabled}: the cluster has backups. */
     BACKUP,
     /** {@code history guarded}: a new cluster waits for the check of the backup repository. */

@@ -146,11 +146,20 @@ public final class ClusterLayout {
     return new ClusterLayout(racks, planned, reassignments);
   }
 
-  /** Returns whether a broker is in the same rack as any other broker in the list. */
-  boolean sharesRack(int broker, List<Integer> brokerIds) {
-    String rack = racks.get(broker);
-    return rack != null
-        && brokerIds.stream().anyMatch(other -> other != broker && rack.equals(racks.get(other)));
+  /**
+   * Returns the spread over the racks that the goals declare, or else over the brokers' own racks.
+   * During a rolling update, only some brokers report their new racks.
+   */
+  RackSpread rackSpread(PlacementGoals goals) {
+    return new RackSpread(goals.racks().isEmpty() ? racks : goals.racks());
+  }
+
+  /** Returns whether the goals spread replicas over racks, and a partition is spread unevenly. */
+  public boolean hasUnevenPartition(PlacementGoals goals) {
+    RackSpread spread = new RackSpread(goals.racks());
+    List<Integer> candidates = new ArrayList<>(runningBrokerIds());
+    candidates.retainAll(goals.racks().keySet());
+    return partitions.stream().anyMatch(each -> spread.canImprove(each.replicas(), candidates));
   }
 
   /** Returns the replica count of each broker that has replicas, including stopped brokers. */

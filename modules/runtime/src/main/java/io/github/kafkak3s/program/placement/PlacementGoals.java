@@ -14,10 +14,12 @@ import java.util.TreeSet;
  * <pre>
  * topic orders replicas=3   raise the replication factor of a declared topic to 3
  * replicate * replicas=3    raise it for an undeclared topic; * matches all unlisted topics
+ * factor 3                  raise it for the declared topics that set none
  * shrink orders             allow removing replicas to reach the declared replication factor
  * added 3                   broker 3 joined a running cluster and gets a share of the replicas
  * drain 3                   move all replicas off broker 3
  * removed 3                 broker 3 has left: replace its replicas, then unregister it
+ * rack 3 zone-a             broker 3 is in this zone; spread all replicas evenly over the zones
  * throttle 52428800         limit copying to this many bytes per second per receiving broker
  * </pre>
  */
@@ -32,6 +34,7 @@ public final class PlacementGoals {
 
   private final Map<String, Integer> factors = new HashMap<>();
   private final Set<String> shrinking = new HashSet<>();
+  private final Map<Integer, String> racks = new HashMap<>();
   private final Set<Integer> added;
   private final Set<Integer> draining;
   private final Set<Integer> removed;
@@ -39,7 +42,15 @@ public final class PlacementGoals {
 
   public PlacementGoals(DesiredState state) {
     state.itemsOfKind("replicate").forEach(this::readReplicationFactor);
+    for (Item factor : state.itemsOfKind("factor")) {
+      state
+          .itemsOfKind("topic")
+          .forEach(topic -> factors.put(topic.name(), Integer.valueOf(factor.name())));
+    }
     state.itemsOfKind("topic").forEach(this::readReplicationFactor);
+    state
+        .itemsOfKind("rack")
+        .forEach(line -> racks.put(Integer.valueOf(line.name()), line.token(2)));
     state.itemsOfKind("shrink").forEach(topic -> shrinking.add(topic.name()));
     added = brokerIds(state, "added");
     draining = brokerIds(state, "drain");
@@ -83,6 +94,11 @@ public final class PlacementGoals {
   /** Returns whether a broker is draining or removed, and so must not receive replicas. */
   public boolean isLeaving(int broker) {
     return draining.contains(broker) || removed.contains(broker);
+  }
+
+  /** Returns the declared rack of each broker, or an empty map if replicas are not to be spread. */
+  Map<Integer, String> racks() {
+    return racks;
   }
 
   Set<Integer> addedBrokers() {

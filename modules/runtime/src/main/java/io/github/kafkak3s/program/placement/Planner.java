@@ -14,8 +14,9 @@ import org.apache.kafka.common.TopicPartition;
  * Plans the next batch of reassignments. Planning is deterministic and does no I/O.
  *
  * <p>Required moves come first: replicas leave draining and removed brokers, and partitions get
- * their declared replication factor. After that, {@link ReplicaBalancer} gives new brokers their
- * share of the replicas. No other partition changes, so manual placements are kept.
+ * their declared replication factor and their declared spread over racks. After that,
+ * {@link ReplicaBalancer} gives new brokers their share of the replicas. No other partition
+ * changes, so manual placements are kept.
  *
  * <p>Kafka removes a replica only after its replacement is in sync, so a move never shrinks the
  * ISR. A replication factor is lowered only while all remaining replicas are in sync.
@@ -24,6 +25,7 @@ final class Planner {
   private final ClusterLayout layout;
   private final PlacementGoals goals;
   private final ReassignmentPlan plan;
+  private final RackSpread spread;
 
   /** The running brokers that may receive replicas. */
   private final List<Integer> available;
@@ -36,6 +38,7 @@ final class Planner {
     this.layout = layout;
     this.goals = goals;
     this.plan = plan;
+    this.spread = layout.rackSpread(goals);
     this.cordoned = withoutLeavingBrokers(new ArrayList<>(disks.cordonedBrokers()));
     this.available = withoutLeavingBrokers(new ArrayList<>(layout.runningBrokerIds()));
     available.removeAll(cordoned);
@@ -63,7 +66,8 @@ final class Planner {
       }
     }
     if (plan.moves().isEmpty() && !underfilled.isEmpty() && planner.checkAllInSync()) {
-      new ReplicaBalancer(layout, plan, planner.available, underfilled).balanceReplicasAndLeaders();
+      new ReplicaBalancer(layout, planner.spread, plan, planner.available, underfilled)
+          .balanceReplicasAndLeaders();
     }
     return plan;
   }
@@ -117,6 +121,9 @@ final class Planner {
     }
     List<Integer> target = withoutLeavingBrokers(current);
     if (target.size() == current.size() && factor == current.size()) {
+      if (!goals.racks().isEmpty()) {
+        spreadOverRacks(partition);
+      }
       return;
     }
     if (!partition.hasLeader()) {
@@ -139,6 +146,27 @@ final class Planner {
         || goals.isLeaving(current.get(0))
         || target.size() > current.size()) {
       choosePreferredLeader(partition, target);
+    }
+    plan.assignReplicas(partition, target);
+  }
+
+  /** Moves replicas out of the racks that have more than their share. */
+  private void spreadOverRacks(Partition partition) {
+    List<Integer> target = new ArrayList<>(partition.replicas());
+    if (!spread.canImprove(target, available)) {
+      return;
+    }
+    if (!partition.hasLeader() || !target.stream().allMatch(partition::isInSync)) {
+      plan.recordObstacle(
+          partition.hasLeader() ? Obstacle.NOT_IN_SYNC : Obstacle.NO_LEADER, partition);
+      return;
+    }
+    while (spread.canImprove(target, available)) {
+      target.remove(chooseReplicaToRemove(partition, target));
+      if (!addReplicas(partition, target, partition.replicas().size())) {
+        plan.recordObstacle(Obstacle.NO_ROOM, partition);
+        return;
+      }
     }
     plan.assignReplicas(partition, target);
   }
@@ -170,44 +198,33 @@ final class Planner {
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
     while (target.size() > factor
-        || (target.size() + leaving > factor && canImproveRackDiversity(target))) {
+        || (target.size() + leaving > factor && spread.canImprove(target, available))) {
       target.remove(chooseReplicaToRemove(partition, target));
     }
   }
 
-  private boolean canImproveRackDiversity(List<Integer> replicas) {
-    return replicas.stream().anyMatch(broker -> layout.sharesRack(broker, replicas))
-        && available.stream()
-            .anyMatch(broker -> !replicas.contains(broker) && !layout.sharesRack(broker, replicas));
-  }
-
   /**
-   * Returns the best replica to remove. Prefers a replica that shares its rack with another
-   * replica, then a follower, then the replica on the most loaded broker.
+   * Returns the best replica to remove. Prefers a replica in the rack with the most replicas, then
+   * a follower, then the replica on the most loaded broker.
    */
   private Integer chooseReplicaToRemove(Partition partition, List<Integer> replicas) {
     return Collections.max(
         replicas,
-        Comparator.comparing((Integer broker) -> layout.sharesRack(broker, replicas))
+        Comparator.comparing((Integer broker) -> spread.othersInRack(broker, replicas))
             .thenComparing(broker -> !broker.equals(partition.replicas().get(0)))
             .thenComparing(plan.replicaLoad().leastLoadedFirst(partition.id().topic())));
   }
 
   /**
    * Adds the least loaded brokers to the target list until the replication factor is reached or no
-   * broker is left. If a rack has no replica yet, only brokers in such racks qualify, so that a
-   * full disk never reduces rack diversity.
+   * broker is left. Only brokers in the racks with the fewest replicas qualify, so that a full disk
+   * never reduces rack diversity.
    *
    * @return false if a qualifying broker exists, but none has enough disk space
    */
   private boolean addReplicas(Partition partition, List<Integer> target, int factor) {
     while (target.size() < factor && !target.containsAll(available)) {
-      List<Integer> candidates = new ArrayList<>(available);
-      candidates.removeAll(target);
-      if (!candidates.stream().allMatch(broker -> layout.sharesRack(broker, target))) {
-        candidates.removeIf(broker -> layout.sharesRack(broker, target));
-      }
-      Optional<Integer> next = candidates.stream()
+      Optional<Integer> next = spread.bestTargets(target, available).stream()
           .filter(broker -> plan.fitsOnBroker(partition, broker))
           .min(plan.replicaLoad().leastLoadedFirst(partition.id().topic()));
       if (next.isEmpty()) {
@@ -236,7 +253,7 @@ final class Planner {
           : Collections.min(
               leaving,
               Comparator.comparing((Integer broker) -> !partition.isInSync(broker))
-                  .thenComparing(broker -> layout.sharesRack(broker, target)));
+                  .thenComparing(broker -> spread.othersInRack(broker, target)));
       leaving.remove(best);
       kept.add(best);
       target.add(best);

@@ -44,7 +44,7 @@ final class ReplicaBalancer {
     }
   }
 
-  private final ClusterLayout layout;
+  private final RackSpread spread;
   private final ReassignmentPlan plan;
   private final List<Integer> brokers;
   private final Set<Integer> underfilled;
@@ -58,10 +58,11 @@ final class ReplicaBalancer {
    */
   ReplicaBalancer(
       ClusterLayout layout,
+      RackSpread spread,
       ReassignmentPlan plan,
       List<Integer> brokers,
       Set<Integer> underfilled) {
-    this.layout = layout;
+    this.spread = spread;
     this.plan = plan;
     this.brokers = brokers;
     this.underfilled = underfilled;
@@ -148,7 +149,7 @@ final class ReplicaBalancer {
     }
     List<Integer> after = new ArrayList<>(before);
     after.set(after.indexOf(from), to);
-    if (layout.sharesRack(to, after) && !layout.sharesRack(from, before)) {
+    if (spread.othersInRack(to, after) > spread.othersInRack(from, before)) {
       return false;
     }
     if (!plan.fitsOnBroker(partition, to)) {

@@ -7,6 +7,7 @@ import io.github.kafkak3s.program.placement.MinIsrCaps;
 import io.github.kafkak3s.program.state.DesiredState;
 import io.github.kafkak3s.program.state.DesiredState.Item;
 import io.github.kafkak3s.provision.changes.ChangeSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,12 +23,14 @@ import org.apache.kafka.common.config.ConfigResource;
  * not declared stay unchanged. An instance serves one pass.
  *
  * <p>{@code min.insync.replicas} is not raised while a topic is still waiting for more replicas.
- * Kafka counts a new replica as soon as copying starts, so writes would fail until copying ends.
+ * Kafka counts a new replica as soon as copying starts, so writes would fail until copying ends. A
+ * minimum that equals the current number of replicas would stop writes at every broker restart.
  */
 public final class ClusterDefaults {
   private final DesiredState state;
   private final Map<String, Integer> growing;
-  private String defaultMinIsr = "1";
+  private int formerDefaultMinIsr = 1;
+  private int defaultMinIsr = 1;
   private boolean isPostponed;
 
   /**
@@ -46,14 +49,24 @@ public final class ClusterDefaults {
   }
 
   /**
-   * Lowers {@code min.insync.replicas} in a topic's desired configs while the topic lacks replicas.
+   * Limits {@code min.insync.replicas} in a topic's desired configs while the topic lacks replicas.
+   * The topic keeps its current minimum, unless a higher one leaves a spare replica.
    */
-  void capMinIsr(String topic, Map<String, String> desired) {
-    int replicas = growing.getOrDefault(topic, Integer.MAX_VALUE);
-    if (Integer.parseInt(desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, defaultMinIsr))
-        > replicas) {
-      desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
+  void capMinIsr(String topic, Map<String, String> desired, Map<String, String> actual) {
+    Integer replicas = growing.get(topic);
+    if (replicas == null) {
+      return;
     }
+    int current = minIsrIn(actual, formerDefaultMinIsr);
+    int limit = Math.min(replicas, Math.max(current, replicas - 1));
+    if (minIsrIn(desired, defaultMinIsr) > limit) {
+      desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(limit));
+    }
+  }
+
+  private static int minIsrIn(Map<String, String> configs, int otherwise) {
+    String value = configs.get(MIN_IN_SYNC_REPLICAS_CONFIG);
+    return value == null ? otherwise : Integer.parseInt(value.trim());
   }
 
   public void compare(Admin admin, ChangeSet changes)
@@ -66,16 +79,20 @@ public final class ClusterDefaults {
     actual.keySet().retainAll(desired.keySet());
     boolean allTopicsGrow =
         state.itemsOfKind("replicate").stream().anyMatch(line -> line.name().equals("*"));
+    int declaredMinIsr = minIsrIn(desired, 1);
+    formerDefaultMinIsr = minIsrIn(actual, declaredMinIsr);
     if (!growing.isEmpty() && allTopicsGrow) {
-      desired.put(
-          MIN_IN_SYNC_REPLICAS_CONFIG, actual.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1"));
+      // Without a dynamic default, the former minimum is unknown. It left the topics a spare
+      // replica.
+      int former = minIsrIn(actual, Math.max(1, Collections.max(growing.values()) - 1));
+      desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(Math.min(former, declaredMinIsr)));
     }
     isPostponed =
         new ConfigChanges(admin, changes).compare(brokers, "all brokers", desired, actual);
     if (growing.isEmpty() && !state.itemsOfKind("replicate").isEmpty()) {
       compareInternalTopics(admin, changes);
     }
-    defaultMinIsr = desired.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1");
+    defaultMinIsr = minIsrIn(desired, 1);
   }
 
   /**

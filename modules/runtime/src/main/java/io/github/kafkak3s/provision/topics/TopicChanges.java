@@ -27,8 +27,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Compares the declared topics with the cluster. If a topic declares no partition count or
- * replication factor, it is created with the cluster's default, and the value is not compared
- * later.
+ * replication factor, it is created with the cluster's default. The mover adds missing replicas.
  */
 public final class TopicChanges {
   private static final String PARTITIONS = "partitions";
@@ -139,7 +138,7 @@ public final class TopicChanges {
 
   private void excludeReplicationSettings(
       String name, Map<String, String> desired, Map<String, String> actual) {
-    defaults.capMinIsr(name, desired);
+    defaults.capMinIsr(name, desired, actual);
     if (MinIsrCaps.isCapped(actual) || mover.hasCapped(name)) {
       // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
       // block writes until the new replicas are in sync. The mover restores the value afterwards.

@@ -142,6 +142,37 @@ class PlannerPropertiesTest {
     }));
   }
 
+  /** Also new brokers get their share, which must not undo the spread. */
+  @Property(seed = SEED, tries = 200)
+  void spreadsEveryPartitionEvenlyOverDeclaredRacks(@ForAll long seed) {
+    Random random = new Random(seed);
+    int brokers = 3 + random.nextInt(6);
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(brokers);
+    int factor = 2 + random.nextInt(Math.min(4, brokers - 2));
+    cluster.addTopic("orders", 12, factor, brokers - 1, 100);
+    List<Integer> racks = random.ints(brokers, 0, 3).boxed().toList();
+    String[] state = IntStream.range(0, brokers)
+        .mapToObj(id -> "rack " + id + " zone-" + racks.get(id))
+        .toArray(String[]::new);
+
+    cluster.applyPlansUntilDone(Set.of(brokers - 1), state);
+
+    for (Partition partition : cluster.layout().partitions()) {
+      List<Integer> used = partition.replicas().stream().map(racks::get).toList();
+      int most = used.stream()
+          .mapToInt(rack -> Collections.frequency(used, rack))
+          .max()
+          .orElseThrow();
+      assertEquals(factor, used.size());
+      for (int rack : racks) {
+        int count = Collections.frequency(used, rack);
+        assertTrue(
+            count >= most - 1 || count == Collections.frequency(racks, rack),
+            () -> used + " of " + racks);
+      }
+    }
+  }
+
   @Property(seed = SEED)
   void copiesOnlyToRunningRemainingBrokersWithDiskSpace(@ForAll long seed) {
     Scenario scenario = new Scenario(seed);

@@ -15,28 +15,30 @@ public final class LintGate {
 
   /**
    * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
+   * Also prints the warnings about replication.
    */
   public static void failOnErrors(Project project, Compilation compilation)
       throws TaskFailureException {
-    // Run only the lint rules that can report errors, unless kafka.yaml raises other rules to
+    // Run only the lint rules whose findings are printed, unless kafka.yaml raises other rules to
     // errors. The check for unused suppressions can be skipped, because it reports only warnings.
     boolean raises = compilation.files().values().stream()
         .anyMatch(file -> LintContexts.toLintSettings(file.spec()).raisesAnyRuleToError());
     BundleLinter lint = new BundleLinter(
         LintOptions.FOR_GENERATE,
-        raises ? RegisteredRule.all() : RegisteredRule.errorRules(),
+        raises ? RegisteredRule.all() : RegisteredRule.gateRules(),
         Baseline.empty(),
         LintMode.GATE);
     LintSettings settings = lint.lintCompiledManifests(
         project.fileName(), project.relativeOutputPath(), compilation, Map.of());
-    LintReport errors = (raises
+    LintReport report = (raises
             ? lint.lintRun().finish(settings)
             : lint.lintRun().finishPartialRun())
-        .withErrorsOnly();
-    if (errors.totalFindings() > 0) {
+        .withErrorsAndWarningsOf(RegisteredRule::concernsReplication);
+    if (report.totalFindings() > 0) {
+      String subject =
+          project.kafkaYamlDisplayPath() + (report.isFailure() ? ": nothing was written" : "");
       new LintOutput(project.module(), LintOptions.FOR_GENERATE, lint.files())
-          .printFindingsOrFail(
-              errors, errors, project.kafkaYamlDisplayPath() + ": nothing was written", true);
+          .printFindingsOrFail(report, report, subject, true);
     }
   }
 }

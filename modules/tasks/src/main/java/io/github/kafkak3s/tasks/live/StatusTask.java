@@ -1,7 +1,13 @@
 package io.github.kafkak3s.tasks.live;
 
+import io.github.kafkak3s.compiler.spec.KafkaFile;
+import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.manifests.LintContext;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.operations.kubectl.ClusterQueries;
 import io.github.kafkak3s.operations.kubectl.Kubectl;
@@ -15,10 +21,12 @@ import io.github.kafkak3s.operations.status.report.JsonReport;
 import io.github.kafkak3s.tasks.BuildModule;
 import io.github.kafkak3s.tasks.Console;
 import io.github.kafkak3s.tasks.GoalParameters;
+import io.github.kafkak3s.tasks.KafkaYaml;
 import io.github.kafkak3s.tasks.Project;
 import io.github.kafkak3s.tasks.ProjectPaths;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
+import io.github.kafkak3s.tasks.lint.LintContexts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +44,7 @@ import java.util.stream.Collectors;
  * Diagnoses the running cluster and prints its problems. Each parameter of the goal is null if it
  * is not set.
  *
+ * @param file the kafka.yaml that has the cluster's guarantees
  * @param status a directory of saved kubectl output to analyze instead of a live cluster
  * @param waitSeconds how long to wait for a rollout
  * @param jsonReport the file to write the JSON report to
@@ -43,6 +52,7 @@ import java.util.stream.Collectors;
  */
 public record StatusTask(
     BuildModule module,
+    File file,
     File outputDirectory,
     File manifests,
     String environment,
@@ -95,8 +105,34 @@ public record StatusTask(
               + " output (docs/status.md)");
     }
     Findings findings = new Findings();
-    CommittedManifests committed = findCommittedManifests(findings);
+    CommittedManifests committed = withGuarantees(findCommittedManifests(findings));
     reportClusterStatus(committed, findUnreadableManifests(committed, findings), timeout, lowest);
+  }
+
+  /** Adds the guarantees of kafka.yaml, which the manifests do not contain. */
+  private CommittedManifests withGuarantees(CommittedManifests committed) {
+    Path kafkaYaml = module.paths().resolve(file, KafkaYaml.DEFAULT_FILE_NAME);
+    if (!committed.isGenerated() || !KafkaYaml.exists(kafkaYaml)) {
+      return committed;
+    }
+    Optional<KafkaFile> cluster =
+        KafkaFileReader.read(new SourceFiles(module.paths().base(), kafkaYaml), new Findings())
+            .stream()
+            .flatMap(List::stream)
+            .filter(each -> each.directory().equals(committed.environment()))
+            .findFirst();
+    if (cluster.isEmpty()) {
+      module
+          .log()
+          .warn("The topics are not compared with guarantees, because "
+              + module.paths().displayPath(kafkaYaml)
+              + " has an error or does not describe this cluster");
+      return committed;
+    }
+    LintContext context =
+        LintContext.NONE.withGuarantees(LintContexts.of(cluster.get()).guarantees());
+    return new CommittedManifests(
+        ManifestModel.of(committed.bundle().set(), context, new OptionCatalogues()));
   }
 
   /** The objects in such files are left out of the comparison, which would then find no drift. */

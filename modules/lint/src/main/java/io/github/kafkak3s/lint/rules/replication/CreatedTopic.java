@@ -70,6 +70,13 @@ public record CreatedTopic(
     }
   }
 
+  /** Returns the topics that a bundle creates, except those that may lose records on purpose. */
+  public static List<CreatedTopic> findAllExceptExempt(ManifestModel bundle) {
+    return findAll(bundle).stream()
+        .filter(each -> each.topic.exemption().isEmpty())
+        .toList();
+  }
+
   /** Returns the topics that a bundle creates. */
   public static List<CreatedTopic> findAll(ManifestModel bundle) {
     // With several clusters, it is unknown which cluster the provisioner or a script connects to.

@@ -14,7 +14,7 @@ import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 public final class MinIsrOne implements BrokerSettingsRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
+    for (CreatedTopic created : CreatedTopic.findAllExceptExempt(bundle)) {
       created
           .replication()
           .findMinIsrOne()

@@ -42,14 +42,11 @@ public final class NoWriteSlack implements BrokerSettingsRule {
     Reporter.FindingBuilder report = reporter
         .at(
             counts.location(),
-            "%s and %s, so writes need every replica to be in sync"
-                .formatted(
-                    ReplicaCounts.describeSetting(counts.minIsr()),
-                    ReplicaCounts.describeSetting(counts.factor())))
+            counts.settings().describeNoSpareReplica(TopicReplication.DEFAULT_TOPIC))
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
         .related(counts.factor().keyLocation(), "the replication factor")
-        .consequence("every broker restart blocks writes with acks=all")
+        .consequence(TopicReplication.NO_SPARE_REPLICA_CONSEQUENCE)
         .help(remedy.help());
     remedy.fix(ReplicaCounts.MIN_ISR).ifPresent(report::fix);
   }

@@ -23,7 +23,7 @@ public final class SingleReplica implements BrokerSettingsRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (CreatedTopic created : CreatedTopic.findAll(bundle)) {
+    for (CreatedTopic created : CreatedTopic.findAllExceptExempt(bundle)) {
       // A single replica can be a deliberate choice for one topic, so this is only a warning.
       created
           .replication()

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.operations.status.model;
 
+import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  * @param topics the declared topics, keyed by name
  * @param replicationFactors the declared replication factors, keyed by topic; the key {@code *}
  *     applies to all other topics
+ * @param exemptTopics the topics that kafka.yaml exempts from its guarantees
+ * @param racks the zone of each broker, if the provisioner spreads replicas over the zones
  * @param shrinkingTopics the topics whose replication factor was lowered in kafka.yaml
  * @param addedBrokers the ids of the brokers that were added to the running cluster
  * @param drainingBrokers the ids of the brokers listed in the {@code drain} field
@@ -28,6 +31,8 @@ import java.util.stream.Stream;
 public record DeclaredState(
     Map<String, Topic> topics,
     Map<String, Integer> replicationFactors,
+    Set<String> exemptTopics,
+    Map<Integer, String> racks,
     Set<String> shrinkingTopics,
     Set<Integer> addedBrokers,
     Set<Integer> drainingBrokers,
@@ -51,12 +56,20 @@ public record DeclaredState(
     Map<String, Topic> topics = new TreeMap<>();
     state.lines(Kind.TOPIC).forEach(line -> topics.put(line.name(), toTopic(line)));
     Map<String, Integer> factors = new HashMap<>();
+    for (StateLine line : state.lines(Kind.FACTOR)) {
+      int factor = Digits.parseOrMinusOne(line.name(), 4);
+      topics.values().stream()
+          .filter(topic -> !topic.isAbsent())
+          .forEach(topic -> factors.put(topic.name(), factor));
+    }
     Stream.concat(state.lines(Kind.REPLICATE).stream(), state.lines(Kind.TOPIC).stream())
         .forEach(line ->
             line.number(StateLine.REPLICAS).ifPresent(factor -> factors.put(line.name(), factor)));
     return new DeclaredState(
         topics,
         factors,
+        state.lines(Kind.UNGUARANTEED).stream().map(StateLine::name).collect(Collectors.toSet()),
+        state.racks(),
         state.lines(Kind.SHRINK).stream().map(StateLine::name).collect(Collectors.toSet()),
         state.nodeIds(Kind.ADDED),
         state.nodeIds(Kind.DRAIN),

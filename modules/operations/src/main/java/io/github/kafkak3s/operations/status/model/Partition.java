@@ -1,7 +1,10 @@
 package io.github.kafkak3s.operations.status.model;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * The state of a partition. All lists hold broker ids.
@@ -58,6 +61,21 @@ public record Partition(
   /** Returns the replication factor before any running reassignment. */
   public int replicationFactor() {
     return replicas.size() - adding.size();
+  }
+
+  /**
+   * Returns whether a rack has two replicas more than another rack that has a free broker.
+   *
+   * @param racks the rack of each broker that may hold replicas
+   */
+  public boolean isSpreadUnevenly(Map<Integer, String> racks) {
+    List<Integer> target = targetReplicas();
+    List<String> used = target.stream().map(racks::get).filter(Objects::nonNull).toList();
+    int most =
+        used.stream().mapToInt(rack -> Collections.frequency(used, rack)).max().orElse(0);
+    return racks.entrySet().stream()
+        .anyMatch(broker -> !target.contains(broker.getKey())
+            && Collections.frequency(used, broker.getValue()) + 1 < most);
   }
 
   /** Returns the replicas after any running reassignment. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +39,7 @@ public final class PendingMoves {
   /** The committed brokers that may receive replicas. */
   private final List<Integer> staying;
 
-  private final List<Partition> pending = new ArrayList<>();
+  private final Set<Partition> pending = new LinkedHashSet<>();
   private final Map<Obstacle, List<Partition>> blocked = new EnumMap<>(Obstacle.class);
   private final Set<Integer> receivers = new TreeSet<>();
   private final Map<Integer, String> racks = new HashMap<>();
@@ -76,6 +77,7 @@ public final class PendingMoves {
       markBlocked(Obstacle.NO_ROOM, partition);
     } else if (partition.isMoving()
         || copies > 0
+        || partition.isSpreadUnevenly(declared.racks())
         || partition.targetReplicas().size() > declared.replicationFactor(partition)) {
       long size = kafka.logDirs().largestReplicaBytes(partition);
       pending.add(partition);
@@ -152,6 +154,11 @@ public final class PendingMoves {
   /** Returns whether any replica is moving or can still be moved. */
   public boolean isPending() {
     return !pending.isEmpty() || share > 0;
+  }
+
+  /** Returns whether the replicas of a partition are moving, or the provisioner will move them. */
+  public boolean willMove(Partition partition) {
+    return pending.contains(partition);
   }
 
   /** Returns whether Kafka is copying replicas, or the provisioner is between two batches. */

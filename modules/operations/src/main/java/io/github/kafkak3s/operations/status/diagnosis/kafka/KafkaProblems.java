@@ -4,6 +4,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.operations.status.advice.KafkaErrors;
 import io.github.kafkak3s.operations.status.advice.PodCommands;
 import io.github.kafkak3s.operations.status.advice.RetentionRisk;
@@ -198,7 +199,9 @@ public record KafkaProblems(
 
   private boolean replicatesTopics() {
     ManifestModel bundle = context.committed().bundle();
-    return bundle.clusters().stream().anyMatch(bundle::provisionerAddsMissingReplicas);
+    return bundle.clusters().stream()
+        .map(bundle::provisionerStateOf)
+        .anyMatch(StateFile::replicatesAllTopics);
   }
 
   /**

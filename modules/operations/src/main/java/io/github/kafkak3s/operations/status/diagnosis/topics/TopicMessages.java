@@ -105,26 +105,6 @@ final class TopicMessages {
                 + ".config" + CommittedManifests.APPLY_EDIT_ADVICE);
   }
 
-  static Problem fragileTopics(StatusContext context, List<String> topics, boolean hasOneReplica) {
-    String subject = "The " + NameLists.nounWithQuotedNames("topic", topics)
-        + (topics.size() == 1 ? " has" : " have");
-    String cause = hasOneReplica
-        ? " only one replica. A restart of a broker takes partitions offline, and a lost disk loses their records"
-        : " no more replicas than min.insync.replicas, so writes fail while a broker restarts";
-    String repair = context.committed().isGenerated()
-        ? "to repair an existing topic, declare it with all its settings, as the status goal prints it with -Dkafka-k3s.adopt. "
-            + "Then raise its replicationFactor, and the provisioner adds the replicas"
-        : "add replicas to an existing topic with kafka-reassign-partitions";
-    return Problem.warning(subject + cause)
-        .withHelp(
-            "make the application create its topics with one replica more than min.insync.replicas. In Kafka Streams, set replication.factor",
-            repair,
-            hasOneReplica
-                ? ""
-                : "if every broker already has a replica, add a broker. A lower min.insync.replicas also helps, but an acknowledged record can then be on fewer disks")
-        .withRule(hasOneReplica ? "KK3503" : "KK3501");
-  }
-
   static Problem largeSegments(String edits) {
     return Problem.info("Smaller segments would shorten the recovery after a power cut by minutes")
         .withHelp(

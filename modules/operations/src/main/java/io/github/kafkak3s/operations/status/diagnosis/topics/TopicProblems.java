@@ -16,13 +16,11 @@ import io.github.kafkak3s.operations.status.problem.Problem;
 import io.github.kafkak3s.operations.status.text.NameLists;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -167,24 +165,9 @@ public record TopicProblems(
             .tool("kafka-topics", "", "--delete --topic " + pattern);
   }
 
-  /**
-   * Reports the undeclared topics that a broker's restart makes unwritable, if the cluster has
-   * enough brokers to avoid that. For declared topics, the build reports it.
-   */
+  /** Reports the topics whose real replicas survive fewer failures than they should. */
   public List<Problem> diagnoseFragileTopics() {
-    int brokers = context.committed().brokers().size();
-    Set<String> undeclared = Set.copyOf(provisioning.undeclaredTopics());
-    Map<Boolean, Set<String>> byHasOneReplica = new TreeMap<>(Comparator.reverseOrder());
-    for (Partition each : context.kafka().partitions(one -> undeclared.contains(one.topic()))) {
-      int factor = provisioning.declared().replicationFactor(each);
-      if (factor <= each.minIsr() && brokers > Math.min(each.minIsr(), 2)) {
-        byHasOneReplica.computeIfAbsent(factor == 1, key -> new TreeSet<>()).add(each.topic());
-      }
-    }
-    return byHasOneReplica.entrySet().stream()
-        .map(each ->
-            TopicMessages.fragileTopics(context, List.copyOf(each.getValue()), each.getKey()))
-        .toList();
+    return new ReplicationRisks(context, moves).diagnose();
   }
 
   public Optional<Problem> diagnoseUndeclaredTopics() {
