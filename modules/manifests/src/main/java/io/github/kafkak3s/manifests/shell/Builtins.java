@@ -16,8 +16,12 @@ record Builtins(
     switch (name) {
       // The break and continue commands can be ignored, because the simulation already assumes that
       // the loop body may or may not run.
-      case ":", "true", "trap", "umask", "ulimit", "shopt", "hash", "alias", "break", "continue" ->
+      case ":", "true", "trap", "umask", "ulimit", "hash", "alias", "break", "continue" ->
         run.state.status = 0;
+      case "shopt" -> {
+        run.state.lastpipe |= words.contains("-s") && words.contains("lastpipe");
+        run.state.status = 0;
+      }
       case "false" -> run.state.status = 1;
       case "wait", "kill", "jobs" -> run.state.status = ShellState.UNKNOWN_STATUS;
       case "echo" -> new PrintCommands(run).echo(arguments);

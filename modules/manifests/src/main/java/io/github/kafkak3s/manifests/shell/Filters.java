@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.shell;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Simulates text filters such as {@code cat}, {@code sed} and {@code grep}. */
 record Filters(RunState run) {
@@ -10,6 +11,10 @@ record Filters(RunState run) {
       basename dirname date uuidgen nproc id whoami uname arch pwd stat ls find pgrep ps env printenv which realpath readlink getent nslookup host dig od xxd \
       sha256sum md5sum base64 jq yq df du \
       """.split(" "));
+
+  /** Matches an awk program that writes to a file or runs a command, and so is not a filter. */
+  private static final Pattern AWK_SIDE_EFFECT =
+      Pattern.compile("print[^;}]{0,500}[>|]|\\bsystem *\\(|^inplace$");
 
   /** The output and exit status of a filter. */
   record Result(StreamContent output, int status) {
@@ -24,12 +29,16 @@ record Filters(RunState run) {
       case "cat" -> simulateCat(arguments);
       case "cut" -> CutAndAwkSimulator.simulateCut(arguments, this);
       case "sed" -> new Sed(run, this).run(arguments);
-      case "awk", "gawk", "mawk" -> CutAndAwkSimulator.simulateAwk(arguments, this);
+      case "awk", "gawk", "mawk" ->
+        arguments.stream().anyMatch(AWK_SIDE_EFFECT.asPredicate())
+            ? null
+            : CutAndAwkSimulator.simulateAwk(arguments, this);
       case "grep", "egrep" -> new Grep(run, this).run(name, arguments);
       case "rev" -> simulateRev(arguments);
       case "hostname" -> simulateHostname(arguments);
-      case "envsubst", "expr", "fgrep", "head", "paste", "seq", "sort", "tr", "uniq", "wc" ->
+      case "envsubst", "expr", "fgrep", "head", "paste", "seq", "tr", "uniq", "wc" ->
         unsupportedResult(name);
+      case "sort" -> arguments.contains("-o") ? null : unsupportedResult(name);
       case "tail" ->
         arguments.contains("-f") || arguments.contains("-F") ? null : unsupportedResult(name);
       case "tee" -> simulateTee(arguments);

@@ -29,6 +29,9 @@ final class Interpreter {
    */
   private static final int SIMULATED_LOOP_ITERATIONS = 3;
 
+  private static final String SOURCE_STARTUP_FILE =
+      "case $BASH_ENV in '' | /dev/null) ;; *) . \"$BASH_ENV\" ;; esac";
+
   /** The final states of the branches that have exited a shell or subshell. */
   static final class FinishedBranches {
     final List<ShellState> ended = new ArrayList<>();
@@ -56,6 +59,21 @@ final class Interpreter {
     expansion = new WordExpander(run, this);
     redirections = new Redirections(run, expansion);
     simple = new SimpleCommandRunner(run, this, redirections);
+  }
+
+  /** Runs a script as a new shell does. Bash first sources the file in {@code BASH_ENV}. */
+  void startShell(LocatedText text, ShellFlags flags) {
+    flags.applyTo(run.state);
+    ShellVariable startupFile = run.state.variables.getOrDefault("BASH_ENV", ShellVariable.UNSET);
+    if (flags.isBash() && startupFile.value() != null && !startupFile.maybeUnset()) {
+      boolean isLast = run.isLast;
+      run.isLast = false;
+      executeScript(LocatedText.at(text.location(), SOURCE_STARTUP_FILE));
+      run.isLast = isLast;
+    }
+    if (run.state != null) {
+      executeScript(text);
+    }
   }
 
   /** Runs a whole script, either standalone or sourced by another script. */
@@ -335,13 +353,18 @@ final class Interpreter {
       StreamContent from = input;
       boolean unheard = !isLast && !allFail;
       run.handledFailures += unheard ? 1 : 0;
-      executeInSubshell(() -> {
+      Runnable body = () -> {
         if (pipe != null) {
           run.state.out = pipe;
         }
         run.state.in = from;
         executeNode(stage);
-      });
+      };
+      if (isLast && run.state.lastpipe) {
+        body.run();
+      } else {
+        executeInSubshell(body);
+      }
       run.handledFailures -= unheard ? 1 : 0;
       if (run.state == null) {
         return;

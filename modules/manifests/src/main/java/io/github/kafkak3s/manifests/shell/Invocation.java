@@ -101,7 +101,7 @@ public record Invocation(
       name = ProgramClassifier.baseName(words.get(program));
     }
     Optional<ShellFlags> shell = SHELLS.contains(name)
-        ? Optional.of(ShellFlags.parse(words.subList(program + 1, words.size())))
+        ? Optional.of(ShellFlags.parse(name, words.subList(program + 1, words.size())))
         : Optional.empty();
     return new Invocation(program, assignments, unset, clears, signalsGroup, shell);
   }

@@ -141,9 +141,8 @@ final class Launcher {
       List<ShellField> rest = words.subList(hasName ? 1 : 0, words.size());
       state.words = SimpleCommandRunner.rawTextsOf(rest);
       state.wordsUnknown = SimpleCommandRunner.hasUnknownWordCount(rest);
-      flags.applyTo(state);
-      state.allexport = false;
-      interpreter.executeScript(script);
+      state.lastpipe = false;
+      interpreter.startShell(script, flags);
     };
     if (launchMode == LaunchMode.EXEC) {
       interpreter.executeInReplacingShell(body);

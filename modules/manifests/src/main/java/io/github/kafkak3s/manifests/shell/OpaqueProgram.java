@@ -2,6 +2,7 @@ package io.github.kafkak3s.manifests.shell;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -21,6 +22,10 @@ public record OpaqueProgram(List<String> words, Function<String, Optional<String
   private static final Pattern FILE_ACCESS =
       Pattern.compile("(?i)\\bopen|write|append|\\.properties");
 
+  /** Programs that only read the files among their arguments. */
+  private static final Set<String> READERS =
+      Set.of("cat", "echo", "grep", "head", "ls", "stat", "tail", "wc");
+
   /** The directories in which the operating system and the known Kafka images have programs. */
   private static final Pattern STANDARD_DIRECTORY = Pattern.compile(
       "/(?:(?:usr/)?s?bin|opt/bitnami|opt/kafka/bin|etc/(?:confluent|kafka)/docker)/");
@@ -32,7 +37,27 @@ public record OpaqueProgram(List<String> words, Function<String, Optional<String
 
   /** Returns whether the program may change a file, provided that the file is writable. */
   public boolean mayChange(String path) {
-    return path.endsWith(".properties") && mayWriteFiles();
+    return (path.endsWith(".properties") || path.endsWith(".env"))
+        && (mayWriteFiles() || mayWriteThroughArgument(path));
+  }
+
+  /** Returns whether an argument names the file, as in {@code dd of=file}, or is hidden code. */
+  private boolean mayWriteThroughArgument(String path) {
+    String name = ProgramClassifier.baseName(words.get(0));
+    if (READERS.contains(name)
+        || ProgramClassifier.neverModifiesFiles(name)
+        || ProgramClassifier.isRunForSideEffect(name) && !name.equals("sed")
+        || ProgramClassifier.isStartScript(words.get(0))) {
+      return false;
+    }
+    return words.stream()
+        .skip(1)
+        .anyMatch(word -> word.contains(path) || name.equals("xargs") && runsCode(word));
+  }
+
+  private static boolean runsCode(String program) {
+    String name = ProgramClassifier.baseName(program);
+    return SHELL.matcher(name).matches() || INTERPRETER.matcher(name).matches();
   }
 
   private boolean mayWriteFiles() {
@@ -42,7 +67,11 @@ public record OpaqueProgram(List<String> words, Function<String, Optional<String
       return findCode().map(FILE_ACCESS.asPredicate()::test).orElse(true);
     }
     if (SHELL.matcher(name).matches()) {
-      return words.stream().skip(1).limit(2).anyMatch(this::isUnknownCustomProgram);
+      boolean readsScriptFromInput = words.stream().skip(1).allMatch(word -> word.startsWith("-"))
+          || words.get(1).equals("-s")
+          || words.get(1).equals("/dev/stdin");
+      return readsScriptFromInput
+          || words.stream().skip(1).limit(2).anyMatch(this::isUnknownCustomProgram);
     }
     return isUnknownCustomProgram(program)
         || files

@@ -3,12 +3,16 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Simulates the {@code sed} commands that are used to fill in templates: {@code s} and
  * {@code /…/d}.
  */
 record Sed(RunState run, Filters filters) {
+  /** Matches the command or flag {@code w}, which writes to the file that follows it. */
+  private static final Pattern WRITE_COMMAND = Pattern.compile("w +(/\\S+)");
+
   /**
    * A single sed command.
    *
@@ -42,8 +46,9 @@ record Sed(RunState run, Filters filters) {
     List<Edit> all = new SedScriptParser(script.toString(), extended).parseEdits();
     if (!isFollowed || all == null) {
       files.forEach(file -> run.recordRead(run.resolvePath(file)));
-      return handleUnsupportedScript(
-          inPlace ? files : List.of(), script.toString().strip().replace("\n", "; "));
+      List<String> edited = new ArrayList<>(inPlace ? files : List.of());
+      WRITE_COMMAND.matcher(script).results().forEach(write -> edited.add(write.group(1)));
+      return handleUnsupportedScript(edited, script.toString().strip().replace("\n", "; "));
     }
     boolean known = true;
     for (String file : files) {

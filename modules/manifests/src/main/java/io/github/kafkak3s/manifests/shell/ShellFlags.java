@@ -7,17 +7,20 @@ import java.util.List;
  *
  * @param letters the single-letter flags, with {@code P} for {@code -o pipefail}
  * @param wordCount the number of command-line words that the flags occupy
+ * @param isBash whether the shell is started as Bash, which first runs the file in {@code BASH_ENV}
  */
-public record ShellFlags(String letters, int wordCount) {
-  public static final ShellFlags NONE = new ShellFlags("", 0);
+public record ShellFlags(String letters, int wordCount, boolean isBash) {
+  public static final ShellFlags NONE = new ShellFlags("", 0, false);
+  public static final ShellFlags BASH = new ShellFlags("", 0, true);
 
   /**
    * Parses the flags of a shell invocation.
    *
+   * @param shell the shell's name
    * @param words the words after the shell's name, such as {@code -euo}, {@code pipefail} and
    *     {@code -c}
    */
-  public static ShellFlags parse(List<String> words) {
+  public static ShellFlags parse(String shell, List<String> words) {
     StringBuilder letters = new StringBuilder();
     int at = 0;
     while (at < words.size() && isFlag(words.get(at))) {
@@ -33,15 +36,19 @@ public record ShellFlags(String letters, int wordCount) {
         letters.append(letterForOption(words.get(at++)));
       }
     }
-    return new ShellFlags(letters.toString(), at);
+    return new ShellFlags(letters.toString(), at, shell.equals("bash"));
   }
 
   /** Parses the flags in a shebang line, such as {@code #!/bin/sh -e}. */
   public static ShellFlags parseShebang(String script) {
     int end = script.indexOf('\n');
     String first = end < 0 ? script : script.substring(0, end);
-    int flags = first.startsWith("#!") ? first.indexOf(" -") : -1;
-    return flags < 0 ? NONE : new ShellFlags(first.substring(flags + 2).strip(), 0);
+    if (!first.startsWith("#!")) {
+      return NONE;
+    }
+    int flags = first.indexOf(" -");
+    String letters = flags < 0 ? "" : first.substring(flags + 2).strip();
+    return new ShellFlags(letters, 0, first.contains("bash"));
   }
 
   private static boolean isFlag(String word) {

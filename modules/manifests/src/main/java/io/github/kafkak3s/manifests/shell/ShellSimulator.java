@@ -51,8 +51,7 @@ public final class ShellSimulator {
     }
     run.state = first;
     try {
-      flags.applyTo(first);
-      interpreter.executeScript(script);
+      interpreter.startShell(script, flags);
     } catch (RunBudget.LimitExceededException exhausted) {
       run.recordUnresolved("a script that takes " + exhausted.getMessage());
       return resultAfterExceededLimit(run, run.state == null ? first : run.state);

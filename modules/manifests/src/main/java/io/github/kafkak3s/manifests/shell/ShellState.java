@@ -41,6 +41,9 @@ final class ShellState {
   boolean pipefail;
   boolean allexport;
 
+  /** Whether the last command of a pipeline runs in this shell, and not in a subshell. */
+  boolean lastpipe;
+
   /** Whether this point in the script is always reached, unless the script fails earlier. */
   boolean certain = true;
 
@@ -68,6 +71,7 @@ final class ShellState {
     nounset = other.nounset;
     pipefail = other.pipefail;
     allexport = other.allexport;
+    lastpipe = other.lastpipe;
     certain = other.certain;
     anyMayBeSet = other.anyMayBeSet;
   }
@@ -189,6 +193,7 @@ final class ShellState {
     nounset &= other.nounset;
     pipefail &= other.pipefail;
     allexport |= other.allexport;
+    lastpipe |= other.lastpipe;
     certain &= other.certain;
     anyMayBeSet |= other.anyMayBeSet;
   }

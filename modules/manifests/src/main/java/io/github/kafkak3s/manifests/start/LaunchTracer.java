@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 /** Traces a container's command through wrappers and scripts to its main process. */
 final class LaunchTracer {
   private static final int MAX_DEPTH = 8;
+  private static final String BASH_ENV = "BASH_ENV";
   private static final Set<String> SERVER_SCRIPTS =
       Set.of("kafka-server-start", "kafka-server-start.sh");
   private static final Set<String> STORAGE_SCRIPTS = Set.of("kafka-storage", "kafka-storage.sh");
@@ -91,6 +92,9 @@ final class LaunchTracer {
   private boolean writesNothing = true;
   private Environment environment;
 
+  /** The value of {@code BASH_ENV} with which the last Bash script was started. */
+  private String sourcedStartupFile = "";
+
   private LaunchTracer(
       ShellSimulator shell,
       PodIdentity pod,
@@ -132,6 +136,9 @@ final class LaunchTracer {
   }
 
   private ProcessLaunch buildLaunch(Kind kind, LocatedWord program, List<LocatedWord> arguments) {
+    if (kind == Kind.ENTRYPOINT || kind == Kind.SERVER) {
+      runBashStartupFile();
+    }
     if (kind == Kind.ENTRYPOINT) {
       evaluateCommandVariables();
     }
@@ -158,6 +165,29 @@ final class LaunchTracer {
         List.copyOf(scripts),
         List.copyOf(runs),
         List.copyOf(unresolved));
+  }
+
+  /**
+   * Runs the file in {@code BASH_ENV}, unless a start script has run it already. The entrypoints
+   * and Kafka's start script are Bash scripts.
+   */
+  private void runBashStartupFile() {
+    Optional<EnvVariable> file = environment.get(BASH_ENV);
+    if (file.isEmpty() || file.get().text().raw().equals(sourcedStartupFile)) {
+      return;
+    }
+    LocatedText empty = LocatedText.at(file.get().location(), "");
+    ScriptRun run = shell.run(empty, ShellFlags.BASH, List.of(), buildScriptInput());
+    for (ScriptRun.Issue gap : run.unresolved()) {
+      unresolved.add(new UnresolvedConstruct(gap.location(), gap.description()));
+    }
+    files.putAll(run.writtenFiles());
+    written.putAll(run.writtenFiles());
+    LocatedText source = file.get().value().map(files::get).orElse(empty);
+    environment = environment.withVariables(findChangedVariables(run.environment(), source));
+    if (run.mayHaveUnknownVariables()) {
+      environment = environment.asIncomplete();
+    }
   }
 
   /** Forgets the content of the files from earlier containers that a command may change. */
@@ -369,6 +399,11 @@ final class LaunchTracer {
     scripts.add(script);
     for (String source : RANDOM_UUID_SOURCES) {
       makesIds |= script.text().renderWithPlaceholder("").contains(source);
+    }
+    if (flags.isBash()) {
+      // If the file does not exist yet, the script may create it for the next shell.
+      sourcedStartupFile =
+          environment.knownValue(BASH_ENV).filter(files::containsKey).orElse("");
     }
     ScriptRun run = shell.run(script, flags, texts(arguments), buildScriptInput());
     for (ScriptRun.Issue gap : run.unresolved()) {
