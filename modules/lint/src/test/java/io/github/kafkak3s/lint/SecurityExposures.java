@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.objects.Service;
@@ -24,6 +25,9 @@ final class SecurityExposures {
         if (protocol.endsWith("PLAINTEXT")) {
           open.add(protocol + " at " + listener.bindAddress().port() + " of " + name);
         }
+      }
+      if (new AuthorizerSettings(node.declaredConfig()).hasAnonymousSuperUser()) {
+        open.add("anonymous super user: " + name);
       }
       if (node.declaredConfig().value("authorizer.class.name").isEmpty()) {
         open.add("no authorizer: " + name);

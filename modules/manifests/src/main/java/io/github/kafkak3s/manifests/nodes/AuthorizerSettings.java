@@ -40,8 +40,25 @@ public record AuthorizerSettings(KafkaNodeConfig options) {
 
   /** Returns whether even unauthenticated clients have access without an ACL; false if unknown. */
   public boolean allowsAnonymousAccess() {
-    return options.booleanValue(ALLOW_EVERYONE_PROPERTY).orElse(false)
-        || superUsers().filter(users -> users.contains(ANONYMOUS_PRINCIPAL)).isPresent();
+    return allowsEveryoneWithoutAcl() || hasAnonymousSuperUser();
+  }
+
+  /** Returns whether every client may use the resources that have no ACL; false if unknown. */
+  public boolean allowsEveryoneWithoutAcl() {
+    return options.booleanValue(ALLOW_EVERYONE_PROPERTY).orElse(false);
+  }
+
+  /** Returns whether unauthenticated clients are super users; false if unknown. */
+  public boolean hasAnonymousSuperUser() {
+    return superUsers().filter(users -> users.contains(ANONYMOUS_PRINCIPAL)).isPresent();
+  }
+
+  /** Returns whether a plugin names the principals, including those of unauthenticated clients. */
+  public boolean hasCustomPrincipals() {
+    return options
+        .findExplicit("principal.builder.class")
+        .filter(builder -> !builder.rawValue().strip().endsWith(".DefaultKafkaPrincipalBuilder"))
+        .isPresent();
   }
 
   /** Returns the super user principals, such as {@code User:kafka}, or empty if unknown. */

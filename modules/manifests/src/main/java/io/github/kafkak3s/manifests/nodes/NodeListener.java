@@ -58,4 +58,16 @@ public record NodeListener(
   public boolean requiresClientCertificate() {
     return sslClientAuth == SslClientAuth.REQUIRED;
   }
+
+  /** Returns whether clients need SASL credentials or a certificate; false if unknown. */
+  public boolean requiresAuthentication() {
+    return isSasl() || isEncrypted() && requiresClientCertificate();
+  }
+
+  /** Returns whether clients can connect without credentials; false if unknown. */
+  public boolean acceptsAnonymousClients() {
+    return protocol.isPresent()
+        && !requiresAuthentication()
+        && sslClientAuth != SslClientAuth.UNKNOWN;
+  }
 }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
+import io.github.kafkak3s.manifests.ListenerAccess;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.NetworkPolicyEvaluator;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
@@ -46,10 +47,27 @@ public final class ControllerOpen implements TemplateRule {
                     .formatted(port, node.workload().quotedName()))
             .consequence(
                 "any pod can change topics, the cluster configuration and the controller quorum")
-            .help("add a NetworkPolicy that allows only Kafka's pods on this port")
+            .help(help(policies.isEmpty(), node, reporter.bundle()))
             .about(listener.name());
       }
     }
+  }
+
+  private static String help(boolean needsPolicy, KafkaNode node, ManifestModel bundle) {
+    if (!needsPolicy) {
+      return "allow only Kafka's pods on this port. Policies add up, so narrow the ingress rule that allows all pods. If that rule covers other ports, keep them open for the clients in a separate rule";
+    }
+    List<String> otherPorts = ListenerAccess.of(bundle, node).stream()
+        .filter(access -> !access.listener().isController() && access.isReachableByOtherPods())
+        .map(access -> Integer.toString(access.listener().bindAddress().port()))
+        .toList();
+    String warning =
+        "add a NetworkPolicy that allows only Kafka's pods, including all brokers, on this port. Warning: a policy closes every other port of the pods that it selects. ";
+    return otherPorts.isEmpty()
+        ? warning + "Add ingress rules for any other traffic, such as metrics"
+        : warning
+            + "Add ingress rules for replication and clients (%s), and for any metrics port"
+                .formatted(String.join(", ", otherPorts));
   }
 
   /**

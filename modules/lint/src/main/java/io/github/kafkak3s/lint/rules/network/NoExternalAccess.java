@@ -29,8 +29,8 @@ public final class NoExternalAccess implements LintRule {
                 services.get(0).object().location(),
                 "no Service exposes the brokers outside the Kubernetes cluster")
             .consequence("only clients that run in pods can connect")
-            .help("add a Service of type NodePort or LoadBalancer if clients run outside the "
-                + "cluster");
+            .help(
+                "add a Service of type NodePort or LoadBalancer if clients run outside the cluster. Require authentication on that listener first, because anyone who can reach a node can then connect");
       }
     }
   }

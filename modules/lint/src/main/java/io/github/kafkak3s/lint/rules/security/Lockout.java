@@ -44,11 +44,12 @@ public final class Lockout implements LintRule {
         // authorize, but it must still be authorized to register with the controller.
         if (peer.listener().isController()) {
           String quorum = cluster.controllers().size() > 1 ? "the quorum never forms, and " : "";
-          checkPeerIsSuperUser(peer, authorizer.get(), quorum + "no broker can register", reporter);
+          checkPeerIsSuperUser(
+              cluster, peer, authorizer.get(), quorum + "no broker can register", reporter);
         } else if (!hasAcls && cluster.brokers().size() > 1) {
           String isr =
               "followers cannot fetch, so the ISR of every partition shrinks to the leader";
-          checkPeerIsSuperUser(peer, authorizer.get(), isr, reporter);
+          checkPeerIsSuperUser(cluster, peer, authorizer.get(), isr, reporter);
         }
       }
     }
@@ -64,7 +65,11 @@ public final class Lockout implements LintRule {
   }
 
   private static void checkPeerIsSuperUser(
-      PeerListener peer, NodeProperty authorizer, String consequence, Reporter reporter) {
+      KafkaCluster cluster,
+      PeerListener peer,
+      NodeProperty authorizer,
+      String consequence,
+      Reporter reporter) {
     Optional<List<String>> known =
         new AuthorizerSettings(peer.node().declaredConfig()).superUsers();
     if (peer.listener().protocol().isEmpty() || known.isEmpty()) {
@@ -99,8 +104,7 @@ public final class Lockout implements LintRule {
           .help(
               principal.equals(Optional.of(AuthorizerSettings.USER_PREFIX))
                   ? "set commonName in the certificate, because it has no subject. Then add User:CN=<commonName> to super.users"
-                  : "add the principals of brokers and controllers to super.users, separated by "
-                      + "semicolons")
+                  : AccessAdvice.makeNodesSuperUsers(reporter.bundle(), cluster))
           .related(authorizer.keyLocation(), "the authorizer");
     }
   }

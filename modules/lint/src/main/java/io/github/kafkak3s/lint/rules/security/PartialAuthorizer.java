@@ -22,7 +22,7 @@ public final class PartialAuthorizer implements ClusterRule {
     }
     for (KafkaNode node : cluster.nodes()) {
       if (new AuthorizerSettings(node.declaredConfig()).isAbsent()) {
-        report(node, authorizing.get(), reporter);
+        report(cluster, node, authorizing.get(), reporter);
       }
     }
   }
@@ -34,11 +34,11 @@ public final class PartialAuthorizer implements ClusterRule {
         .isPresent();
   }
 
-  private static void report(KafkaNode open, KafkaNode authorizing, Reporter reporter) {
+  private static void report(
+      KafkaCluster cluster, KafkaNode open, KafkaNode authorizing, Reporter reporter) {
     KafkaNodeConfig model = authorizing.declaredConfig();
     // With this setting, an authorizer is being introduced, and denies nothing yet.
-    boolean allowsEveryone =
-        model.booleanValue(AuthorizerSettings.ALLOW_EVERYONE_PROPERTY).orElse(false);
+    boolean allowsEveryone = new AuthorizerSettings(model).allowsEveryoneWithoutAcl();
     reporter
         .at(
             open.declaredConfig().locationOf(CLASS_NAME_PROPERTY),
@@ -52,6 +52,7 @@ public final class PartialAuthorizer implements ClusterRule {
                 ? "these brokers ignore ACLs, so every client can read and write their partitions"
                 : "controllers authorize the admin requests that brokers forward. Every client can therefore delete topics, and ACLs cannot be created")
         .help(
-            "set the same authorizer.class.name and super.users on all brokers and controllers. Warning: principals without an ACL are then denied, so list the principals of all Kafka nodes as super users");
+            "set the same authorizer.class.name and super.users on all brokers and controllers. Principals without an ACL are then denied, so "
+                + AccessAdvice.makeNodesSuperUsers(reporter.bundle(), cluster));
   }
 }

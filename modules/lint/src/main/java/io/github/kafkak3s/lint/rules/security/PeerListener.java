@@ -52,7 +52,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    * certificate outside the bundle.
    */
   Optional<String> principal(ManifestModel bundle) {
-    if (listener.protocol().isPresent() && !listener.isSasl() && !requestsClientCertificates()) {
+    if (isAnonymous()) {
       return Optional.of(AuthorizerSettings.ANONYMOUS_PRINCIPAL);
     }
     return listener.isSasl()
@@ -97,6 +97,11 @@ record PeerListener(KafkaNode node, NodeListener listener) {
     return names.size() == 1
         ? names.iterator().next().map(name -> AuthorizerSettings.USER_PREFIX + name)
         : Optional.empty();
+  }
+
+  /** Returns whether other Kafka nodes connect without credentials. */
+  boolean isAnonymous() {
+    return listener.protocol().isPresent() && !listener.isSasl() && !requestsClientCertificates();
   }
 
   private boolean requestsClientCertificates() {

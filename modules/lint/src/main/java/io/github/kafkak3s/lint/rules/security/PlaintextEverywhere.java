@@ -1,16 +1,12 @@
 package io.github.kafkak3s.lint.rules.security;
 
-import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
-import static io.github.kafkak3s.core.diagnostics.Severity.INFO;
-
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
-import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.manifests.Route;
-import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
+import io.github.kafkak3s.manifests.ListenerAccess;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -22,59 +18,72 @@ import java.util.Optional;
  * delete all topics.
  */
 public final class PlaintextEverywhere implements ClusterRule {
+  private static final String HELP = "require authentication on every listener, "
+      + AccessAdvice.METHODS
+      + ". Then set authorizer.class.name on brokers and controllers, with their principals in super.users. Warning: clients then need credentials and ACLs. In a running cluster, add the secured listeners beside the old ones, and move the clients and the Kafka nodes to them first";
+
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.nodes().stream().allMatch(PlaintextEverywhere::isUnsecured)) {
-      report(reporter.bundle(), cluster, reporter);
-    }
-  }
-
-  private static boolean isUnsecured(KafkaNode node) {
-    return node.declaredConfig().isComplete()
-        && !node.listeners().isEmpty()
-        && node.listeners().stream().allMatch(NodeListener::isPlaintext)
-        && new AuthorizerSettings(node.declaredConfig()).isAbsent();
-  }
-
-  private static void report(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
-    KafkaNode node = cluster.nodes().get(0);
-    List<Route> routes = Route.findAll(bundle);
-    Optional<ExternalAccess> access = Optional.empty();
-    for (KafkaNode each : cluster.nodes()) {
-      if (access.isEmpty()) {
-        access =
-            ExternalAccess.findUnblockedPathsTo(bundle, routes, each).stream().findFirst();
-        node = access.isPresent() ? each : node;
+    List<ListenerAccess> open = ListenerAccess.of(reporter.bundle(), cluster).stream()
+        .filter(access -> access.hasGap(ListenerAccess.Gap.NO_AUTHORIZER))
+        .toList();
+    for (ListenerAccess access : open) {
+      Optional<ExternalAccess> path = access.findExternalPath();
+      if (path.isPresent()) {
+        report(access, reporter)
+            .severity(AccessAdvice.severityOf(path.get(), reporter.bundle()))
+            .consequence(
+                "any client that can connect to the nodes can read, write and delete all topics")
+            .related(path.get().location(), "the listener is exposed here");
+        return;
       }
     }
-    SourceLocation location =
-        node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionLocation();
-    if (access.isEmpty() && bundle.hasGeneratedKafka()) {
+    if (open.isEmpty()
+        || !cluster.nodes().stream().allMatch(node -> isOpenToAllClients(node, reporter))) {
+      return;
+    }
+    if (reporter.bundle().hasGeneratedKafka()) {
       // In a generated bundle without external access, disabling authentication is a legitimate
       // choice, so the severity is only INFO.
       reporter
           .at(
-              location,
+              locationOfListeners(open.get(0).node()),
               "any pod in the Kubernetes cluster can connect to Kafka without authentication, because spec.networkPolicy.clients does not restrict access")
-          .severity(INFO)
+          .severity(Severity.INFO)
           .consequence("any pod can read, write and delete all topics")
           .help("set spec.networkPolicy.clients to the namespaces of the clients");
-      return;
+    } else {
+      report(open.get(0), reporter)
+          .consequence(
+              "every pod that can connect to a listener can read, write and delete all topics");
     }
-    List<String> names = node.listeners().stream().map(NodeListener::name).toList();
-    Reporter.FindingBuilder report = reporter
-        .at(
-            location,
-            "all listeners of %s use PLAINTEXT, and no authorizer is set (listeners: %s)"
-                .formatted(node.podName(), Texts.shortenForDisplay(String.join(", ", names))))
-        .consequence(
-            access.isPresent()
-                ? "any client that can connect to the nodes can read, write and delete all topics"
-                : "every pod that can connect to a listener can read, write and delete all topics")
-        .help(
-            "use SSL or SASL_SSL for clients, and set authorizer.class.name on brokers and controllers. Clients then need credentials and ACLs. Until then, restrict access with a NetworkPolicy");
-    if (access.isPresent()) {
-      report.severity(ERROR).related(access.get().location(), "the listener is exposed here");
+  }
+
+  private static boolean isOpenToAllClients(KafkaNode node, Reporter reporter) {
+    return node.declaredConfig().isComplete()
+        && !node.listeners().isEmpty()
+        && ListenerAccess.of(reporter.bundle(), node).stream()
+            .filter(access -> !access.listener().isController())
+            .allMatch(
+                access -> access.anonymousRights() == ListenerAccess.AnonymousRights.NO_AUTHORIZER);
+  }
+
+  private static Reporter.FindingBuilder report(ListenerAccess access, Reporter reporter) {
+    return reporter.at(locationOfListeners(access.node()), describe(access)).help(HELP);
+  }
+
+  private static String describe(ListenerAccess access) {
+    KafkaNode node = access.node();
+    if (node.listeners().stream().allMatch(NodeListener::isPlaintext)) {
+      List<String> names = node.listeners().stream().map(NodeListener::name).toList();
+      return "all listeners of %s use PLAINTEXT, and no authorizer is set (listeners: %s)"
+          .formatted(node.podName(), Texts.shortenForDisplay(String.join(", ", names)));
     }
+    return "the listener %s of %s requires neither SASL nor a client certificate, and no authorizer is set"
+        .formatted(access.listener().name(), node.podName());
+  }
+
+  private static SourceLocation locationOfListeners(KafkaNode node) {
+    return node.declaredConfig().findOrDefault("listeners").orElseThrow().definitionLocation();
   }
 }
