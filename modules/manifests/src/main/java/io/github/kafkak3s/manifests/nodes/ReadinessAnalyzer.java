@@ -47,8 +47,14 @@ public final class ReadinessAnalyzer {
 
   /** Returns a Service of the pod through which a voter is reachable only once it is ready. */
   public static Optional<Service> findServiceHidingVoters(KafkaNode node, ClusterDns dns) {
-    for (Voter voter : node.voterList()) {
-      ResolvedHost host = dns.resolve(voter.host(), node.pod());
+    return findServiceHiding(node.voterList().stream().map(Voter::host).toList(), node, dns);
+  }
+
+  /** Returns a Service of the pod through which one of the hosts is reachable only once ready. */
+  public static Optional<Service> findServiceHiding(
+      List<String> hosts, KafkaNode node, ClusterDns dns) {
+    for (String name : hosts) {
+      ResolvedHost host = dns.resolve(name, node.pod());
       Optional<Service> service = host.service()
           .filter(each -> !each.publishesNotReadyAddresses() && node.isSelectedBy(each));
       if (service.isPresent() && host.resolvesToServiceOrPod()) {
@@ -59,12 +65,12 @@ public final class ReadinessAnalyzer {
   }
 
   /**
-   * Returns whether a static quorum has no majority with only the first pod of a workload.
+   * Returns whether a quorum has no majority with only the first pod of a workload.
    *
    * @param nodes the Kafka nodes of that workload
+   * @param voters the number of voters in the quorum
    */
-  public static boolean needsLaterPodsForQuorum(List<KafkaNode> nodes) {
-    int voters = nodes.get(0).voterList().size();
+  public static boolean needsLaterPodsForQuorum(List<KafkaNode> nodes, int voters) {
     long own = nodes.stream().filter(KafkaNode::isController).count();
     return own > 1 && own <= voters && voters - own + 1 <= voters / 2;
   }

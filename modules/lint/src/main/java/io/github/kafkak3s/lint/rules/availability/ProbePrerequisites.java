@@ -49,7 +49,8 @@ public record ProbePrerequisites(KafkaNode node, ManifestModel bundle) {
   private boolean needsParallelStart(boolean isEachPodVoter) {
     return node.workload().startsPodsInOrder()
         && (isEachPodVoter
-            || ReadinessAnalyzer.needsLaterPodsForQuorum(bundle.nodesOf(node.workload())));
+            || ReadinessAnalyzer.needsLaterPodsForQuorum(
+                bundle.nodesOf(node.workload()), node.voterList().size()));
   }
 
   private Optional<Service> findServiceHidingVoters(boolean isEachPodVoter) {

@@ -1,10 +1,15 @@
 package io.github.kafkak3s.lint.rules.network;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
+import io.github.kafkak3s.lint.rules.quorum.DynamicVoters;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.ReadinessAnalyzer;
 import io.github.kafkak3s.manifests.objects.Service;
+import java.util.List;
 
 /**
  * KK5001: reports a startup deadlock in which pods need each other's DNS names to become ready, but
@@ -15,6 +20,32 @@ public final class PeersNotPublished implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     ReadinessAnalyzer.findServiceCausingDeadlock(node, reporter.bundle().dns())
         .ifPresent(service -> report(reporter, service, node));
+    if (ReadinessAnalyzer.findProbeThatNeedsQuorum(node).isPresent()) {
+      DynamicVoters.of(node, reporter.bundle())
+          .filter(voters -> voters.count() > 1)
+          .ifPresent(voters -> checkDynamicQuorum(node, voters, reporter));
+    }
+  }
+
+  /** The voters of a dynamic quorum connect to each other at their advertised addresses. */
+  private static void checkDynamicQuorum(KafkaNode node, DynamicVoters voters, Reporter reporter) {
+    List<String> hosts = node.listeners().stream()
+        .filter(NodeListener::isController)
+        .flatMap(listener -> listener.advertisedAddress().stream())
+        .map(ListenerAddress::host)
+        .toList();
+    ReadinessAnalyzer.findServiceHiding(hosts, node, reporter.bundle().dns())
+        .ifPresent(service -> reporter
+            .at(
+                service.object(),
+                service.object().keyLocationOf("spec"),
+                "%s routes only to ready pods, but the controllers of %s need this Service to form a quorum"
+                    .formatted(service.object().quotedName(), node.workload().quotedName()))
+            .severity(Severity.WARNING)
+            .related(voters.bootstrapServers().definitionLocation(), "the voters")
+            .consequence(
+                "when no pod is ready, the voters cannot resolve each other's names, so the cluster does not start")
+            .help("set publishNotReadyAddresses: true"));
   }
 
   private static void report(Reporter reporter, Service service, KafkaNode node) {

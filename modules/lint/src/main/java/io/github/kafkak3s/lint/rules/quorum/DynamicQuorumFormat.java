@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.availability.ProbePrerequisites;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
@@ -97,6 +98,18 @@ public final class DynamicQuorumFormat implements LintRule {
     return findFlag(node.formatCommand().displayArguments(), VOTER_FLAGS).isPresent();
   }
 
+  /** Returns whether a node's disk is formatted with the node as the only voter. */
+  static boolean isStandalone(KafkaNode node) {
+    return findFlag(node.formatCommand().displayArguments(), Set.of("--standalone", "-s"))
+        .isPresent();
+  }
+
+  /** Returns whether a controller starts as an observer, and nothing makes it a voter. */
+  static boolean staysObserver(ManifestModel bundle, KafkaNode node) {
+    return findFlag(node.formatCommand().displayArguments(), OBSERVER_FLAGS).isPresent()
+        && !mayJoinQuorum(bundle, node);
+  }
+
   /** Returns help text that lists the format flags for defining the initial voters. */
   private static String initialVotersHelp(ManifestModel bundle, KafkaNode node) {
     int controllers =
@@ -142,12 +155,10 @@ public final class DynamicQuorumFormat implements LintRule {
     List<KafkaNode> alone = new ArrayList<>();
     List<KafkaNode> observers = new ArrayList<>();
     for (KafkaNode node : cluster.controllers()) {
-      List<String> arguments = node.formatCommand().displayArguments();
       if (node.formatCommand().formatter() == Formatter.SCRIPT && !usesStaticQuorum(node)) {
-        if (arguments.contains("--standalone") || arguments.contains("-s")) {
+        if (isStandalone(node)) {
           alone.add(node);
-        } else if (findFlag(arguments, OBSERVER_FLAGS).isPresent()
-            && !mayJoinQuorum(bundle, node)) {
+        } else if (staysObserver(bundle, node)) {
           observers.add(node);
         }
       }
@@ -181,7 +192,8 @@ public final class DynamicQuorumFormat implements LintRule {
         .consequence(
             "while %s is down, the quorum has no leader. If its disk is lost, the whole cluster is lost"
                 .formatted(voter.podName()))
-        .help("let the other controllers " + joinHelp(observer));
+        .help("let the other controllers " + joinHelp(observer)
+            + new ProbePrerequisites(observer, reporter.bundle()).helpForMoreVoters());
   }
 
   /**
