@@ -192,8 +192,7 @@ final class Linter {
       Collection<? super ObjectFinding> outOfScope) {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
-      ObjectFinding found =
-          filter.locate(each.build(names), each.valueName(), each.object()).withHost(each.host());
+      ObjectFinding found = each.build(filter, names);
       boolean isInScope = each.isMarkedAsFailingSync()
           ? filter.reportsSyncFailure(found)
           : filter.concernsKafka(found);

@@ -10,10 +10,12 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Collects the findings of one rule in one bundle. */
@@ -94,6 +96,7 @@ public final class Reporter {
   public final class FindingBuilder {
     private final K8sObject checked;
     private final List<RelatedLocation> related = new ArrayList<>();
+    private final Set<ImmutableField> immutableFields = EnumSet.noneOf(ImmutableField.class);
     private Finding finding;
     private String help = "";
     private String about = "";
@@ -158,6 +161,17 @@ public final class Reporter {
       return this;
     }
 
+    /** Marks the advice as one that edits immutable fields, so that the help explains how. */
+    public FindingBuilder edits(ImmutableField... fields) {
+      immutableFields.addAll(List.of(fields));
+      return this;
+    }
+
+    /** Calls {@link #edits} if the condition holds. */
+    public FindingBuilder editsIf(boolean condition, ImmutableField field) {
+      return condition ? edits(field) : this;
+    }
+
     /** Sets the automatic fix for kafka.yaml. Use only if there is exactly one correct edit. */
     public FindingBuilder fix(Fix edit) {
       return with(finding.withFix(Optional.of(edit)));
@@ -213,25 +227,23 @@ public final class Reporter {
       return this;
     }
 
-    Finding build(HelpVariableRewriter names) {
+    /** Returns the finding with its objects and its complete help text. */
+    ObjectFinding build(ScopeFilter filter, HelpVariableRewriter names) {
+      Finding plain = finding.withLocations(finding.location(), related);
+      ObjectFinding found = filter.locate(plain, about, checked).withHost(host);
+      // An object that cannot be applied does not exist in this form.
+      if (!failsSync) {
+        ImmutableField.containing(found).ifPresent(immutableFields::add);
+      }
       boolean isStrimzi = checked != null && checked.group().equals(StrimziCluster.API_GROUP);
       String advice = isStrimzi ? help : names.rewriteHelp(help);
-      return finding
-          .withLocations(finding.location(), related)
-          .withHelp(advice + (movesData ? MOVE_WARNING : ""));
-    }
-
-    /** Returns the checked object, or null if the rule did not specify an object. */
-    K8sObject object() {
-      return checked;
-    }
-
-    String valueName() {
-      return about;
-    }
-
-    String host() {
-      return host;
+      // For kafka.yaml, the compiler checks each change against the committed bundle.
+      if (!advice.isEmpty() && !bundle().context().isGenerated()) {
+        for (ImmutableField field : immutableFields) {
+          advice = field.appendTo(advice);
+        }
+      }
+      return found.withFinding(found.finding().withHelp(advice + (movesData ? MOVE_WARNING : "")));
     }
 
     boolean isMarkedAsFailingSync() {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.availability;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.ReservedVolume;
@@ -81,6 +82,7 @@ record ReservedVolumeCheck(Reporter reporter) {
             "the volume of %s is on the node \"%s\", %s"
                 .formatted(volume.podName(), volume.directory().node(), problem))
         .affectsKafka()
+        .edits(ImmutableField.VOLUME)
         .consequence("the pod stays Pending");
   }
 }

@@ -27,7 +27,7 @@ public final class CombinedRoles implements ClusterRule {
             .consequence(
                 "each broker restart also restarts a controller. If a broker is OOMKilled, the quorum loses a voter too")
             .help(
-                "run dedicated controllers if the cluster is large. In a small cluster, you can keep the combined roles");
+                "run dedicated controllers if the cluster is large. In a small cluster, you can keep the combined roles. Choose before you create the cluster, because the voters of a running static quorum cannot be replaced safely");
       }
     }
   }

@@ -23,7 +23,7 @@ public final class StaticQuorum implements ClusterRule {
                 .consequence(
                     "adding a controller later changes the voter list of every pod. New controllers with empty disks can then form a second cluster")
                 .help(
-                    "choose 3 or 5 controllers from the start. Alternatively, use a dynamic quorum (KIP-853) by setting controller.quorum.bootstrap.servers"));
+                    "choose 3 or 5 controllers from the start. Alternatively, create the cluster with a dynamic quorum (KIP-853) by setting controller.quorum.bootstrap.servers. That setting alone does not convert a running cluster"));
   }
 
   private static String formatVoterIds(Voters voters) {

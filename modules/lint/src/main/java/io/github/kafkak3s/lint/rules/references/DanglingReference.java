@@ -8,6 +8,7 @@ import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.DeclaredSecret;
@@ -145,7 +146,10 @@ public final class DanglingReference implements LintRule {
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
           .consequence(hasNoPeers ? "the pod has no DNS name" : describeConsequence(reference))
           .help(helpForUserSecret(reference, workload.object().namespace(), bundle)
-              .orElseGet(() -> helpForMissingObject(reference, mayLiveOutside, bundle)));
+              .orElseGet(() -> helpForMissingObject(reference, mayLiveOutside, bundle)))
+          .editsIf(
+              reference.location().pointer().endsWith("/spec/serviceName"),
+              ImmutableField.SERVICE_NAME);
     }
   }
 

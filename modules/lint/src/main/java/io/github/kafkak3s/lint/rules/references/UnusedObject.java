@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -81,11 +82,13 @@ public final class UnusedObject implements LintRule {
   private static void report(
       YamlNode node, String name, String description, Set<String> mounted, Reporter reporter) {
     if (!name.isEmpty() && !mounted.contains(name)) {
+      boolean isClaimTemplate = node.at("metadata") != null;
       reporter
           .at(node.location(), "no container mounts the %s \"%s\"".formatted(description, name))
           .consequence(
               "the pod waits for the volume before it starts, although it never uses the volume")
-          .help("mount the volume in a container, or remove the volume");
+          .help("mount the volume in a container, or remove the volume")
+          .editsIf(isClaimTemplate, ImmutableField.CLAIM_TEMPLATES);
     }
   }
 

@@ -6,6 +6,7 @@ import static io.github.kafkak3s.core.diagnostics.Severity.WARNING;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.lint.ClusterRule;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.rules.image.ForeignImageVariable;
 import io.github.kafkak3s.manifests.StrimziModel;
@@ -158,6 +159,7 @@ public final class EphemeralData implements ClusterRule {
               "%s (%s) is on %s".formatted(description, shownPath, volume))
           .help((node.workload().object().hasKind("Deployment") ? "use a StatefulSet. Then " : "")
               + helpText(node, directory))
+          .editsIf(node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
           .movesData();
     }
     String name = claim.get().displayName();

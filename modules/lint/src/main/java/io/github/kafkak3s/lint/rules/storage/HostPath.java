@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.storage;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -66,6 +67,7 @@ public final class HostPath implements LintRule {
                 : "if the pod is scheduled on another node, it finds an empty or outdated directory there. The broker then starts without its replicas")
         .help(
             "use a PVC with the storage class local-path, which keeps the pod on the node that has its data")
+        .editsIf(node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
         .movesData();
     if (isShared && nodes == 1) {
       report.severity(ERROR);

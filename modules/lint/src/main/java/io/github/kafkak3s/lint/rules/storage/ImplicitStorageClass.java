@@ -52,6 +52,6 @@ public final class ImplicitStorageClass implements WorkloadRule {
         .consequence(
             "K3s uses its default class, local-path. Such a volume is a directory on one node that has no size limit and is deleted with the PVC")
         .help(
-            "set storageClassName. For a new cluster, prefer a class with reclaimPolicy: Retain. For an existing cluster, use the class that its PVCs already have");
+            "for a new cluster, set storageClassName, preferably to a class with reclaimPolicy: Retain. For an existing cluster, leave it unset, because the class of a PVC or PVC template is immutable");
   }
 }

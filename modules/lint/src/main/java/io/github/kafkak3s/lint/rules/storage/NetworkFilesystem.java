@@ -4,6 +4,7 @@ import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.files.ManifestSet;
@@ -32,7 +33,9 @@ public final class NetworkFilesystem implements TemplateRule {
               .related(directory.property().keyLocation(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline. The broker exits if it has no other log directory")
-              .help("put the log directory on a block device or a local disk")
+              .help("put the log directory on a block device or a local disk, with a new PVC")
+              .editsIf(
+                  node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
               .movesData()
               .about(directory.path()));
     }

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.WorkloadRule;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -32,7 +33,8 @@ public final class ReadWriteOnce implements WorkloadRule {
             .consequence("the second pod stays Pending, so a backup or restore never runs")
             .related(other.get().podSpecLocation(), "the other pod")
             .help(
-                "use ReadWriteOnce. Existing PVCs keep their access mode, so run mvn kafka-k3s:explain -Drule=KK6007 to see how to replace them");
+                "use ReadWriteOnce. Existing PVCs keep their access mode, so run mvn kafka-k3s:explain -Drule=KK6007 to see how to replace them")
+            .edits(ImmutableField.CLAIM_TEMPLATES);
       } else if (other.isEmpty()
           && modes.contains("ReadWriteOnce")
           && !isNodeLocal(reporter.bundle(), claim.textAt("spec", "storageClassName"))) {

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.storage;
 
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -61,7 +62,8 @@ public final class SharedClaim implements LintRule {
                 .formatted(other.pvcName(), volume.pvcName(), outer.describe()))
         .affectsKafka()
         .consequence("Kafka exits at startup when it finds the files of another volume")
-        .help("give each volume a directory of its own");
+        .help("give each volume a directory of its own")
+        .edits(ImmutableField.VOLUME);
   }
 
   private static void reportSharedLogDirectory(
@@ -79,6 +81,7 @@ public final class SharedClaim implements LintRule {
               "if the image uses the same directory in both pods, the second pod exits. Otherwise, the replicas of both pods are lost with that one volume")
           .help(
               "check whether the image passes files between the pods through this volume, such as the cluster id. If it does not, give each pod its own PVC with volumeClaimTemplates")
+          .editsIf(node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
           .movesData();
       return;
     }
@@ -90,6 +93,7 @@ public final class SharedClaim implements LintRule {
         .consequence(
             "the second pod exits with \"Stored node id doesn't match previous node id\". If it is scheduled on another node, it stays Pending instead")
         .help("use a StatefulSet with volumeClaimTemplates, so that each pod gets its own PVC")
+        .editsIf(node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
         .movesData();
     if (!otherNode.workload().equals(node.workload())) {
       directory

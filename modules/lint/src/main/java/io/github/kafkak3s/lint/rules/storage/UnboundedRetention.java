@@ -5,6 +5,7 @@ import static io.github.kafkak3s.core.kafka.DiskDemand.DELETION_WARNING;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.DiskDemand;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -143,7 +144,9 @@ public final class UnboundedRetention implements LintRule {
                   .formatted(needed, node.podName(), disk.get()))
           .consequence(
               "the metadata log grows by 12 MB a day even in an idle cluster. After some days the disk is full, and the controller exits")
-          .help("request a volume of at least 1Gi");
+          .help(
+              "request a volume of at least 1Gi. An existing PVC grows only if you expand it, which its storage class must allow")
+          .editsIf(!node.workload().claimTemplates().isEmpty(), ImmutableField.CLAIM_TEMPLATES);
     }
   }
 

@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
+import io.github.kafkak3s.lint.ImmutableField;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
@@ -97,6 +98,12 @@ public final class UnusableVolume implements LintRule {
       return !object.hasKind("PersistentVolumeClaim");
     }
 
+    ImmutableField[] immutableFields() {
+      return isTemplate()
+          ? new ImmutableField[] {ImmutableField.CLAIM_TEMPLATES, ImmutableField.CLAIM}
+          : new ImmutableField[] {ImmutableField.CLAIM};
+    }
+
     /** Returns the PVC, or null for a template. */
     K8sObject pvc() {
       return isTemplate() ? null : object;
@@ -150,7 +157,8 @@ public final class UnusableVolume implements LintRule {
                       mode.isEmpty() ? " by default" : ""))
           .consequence(
               "a PVC is bound before its pod is scheduled. The local-path provisioner rejects such a PVC. Other local volumes may tie the pod to a node that has no free resources")
-          .help("set volumeBindingMode: WaitForFirstConsumer");
+          .help("set volumeBindingMode: WaitForFirstConsumer")
+          .edits(ImmutableField.STORAGE_CLASS);
     }
   }
 
@@ -178,7 +186,8 @@ public final class UnusableVolume implements LintRule {
                 "%s requests %s, but the storage class \"%s\" provides only node-local volumes"
                     .formatted(claim.displayName(), mode.textAt(), name))
             .consequence("the provisioner rejects the PVC, so the pod stays Pending")
-            .help("set accessModes: [ReadWriteOnce]");
+            .help("set accessModes: [ReadWriteOnce]")
+            .edits(claim.immutableFields());
       }
     }
     if (claim.spec().at("selector") != null) {
@@ -189,7 +198,8 @@ public final class UnusableVolume implements LintRule {
               "%s has a selector, but storage class \"%s\" provisions only new volumes"
                   .formatted(claim.displayName(), name))
           .consequence("the provisioner rejects the PVC, so the pod stays Pending")
-          .help("remove the selector");
+          .help("remove the selector")
+          .edits(claim.immutableFields());
     }
     for (Workload workload : reporter.bundle().kafkaWorkloads()) {
       workload.podSpec().itemsAt("tolerations").stream()
@@ -262,7 +272,8 @@ public final class UnusableVolume implements LintRule {
         .help(
             isShared
                 ? "remove volumeName. Instead, reserve each PersistentVolume for one PVC with spec.claimRef"
-                : "change the PVC or the volume so that they match");
+                : "change the PVC or the volume so that they match")
+        .edits(claim.immutableFields());
   }
 
   private static void checkUnusedClaimsAndVolumes(
@@ -303,7 +314,7 @@ public final class UnusableVolume implements LintRule {
                 "no PVC can bind to " + volume.quotedName())
             .consequence("the volume stays unused, and the PVC gets a different volume")
             .help(
-                "set the same storageClassName in the PersistentVolume and the PVC. Make sure that the volume is at least as large as the PVC's request");
+                "set the same storageClassName in the PersistentVolume and the PVC. Make sure that the volume is at least as large as the PVC's request. If the PVC already exists, change the volume, because a PVC is immutable");
       }
     }
   }

@@ -6,21 +6,15 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.objects.JobUpdates;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** KK3111: reports a Job that cannot run again, or that completes even though a command failed. */
 public final class JobNotRerunnable implements LintRule {
-  private static final String ARGO_CD_HOOK_ANNOTATION = "argocd.argoproj.io/hook";
-
-  private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
-
-  /** Matches a name that ends with a content hash of at least six characters, including a digit. */
-  private static final Pattern NAME_WITH_HASH = Pattern.compile(".*-(?=[a-z]*[0-9])[a-z0-9]{6,}");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -40,7 +34,7 @@ public final class JobNotRerunnable implements LintRule {
         if (isJob) {
           checkRetries(workload, scripts, reporter);
         }
-        if (isJob && bundle.isGitOps() && !isRecreatedOnSync(job)) {
+        if (isJob && bundle.isGitOps() && !new JobUpdates(job).isRecreatedOnSync()) {
           checkTtl(job, reporter);
           checkJobNameHasHash(job, scripts, reporter);
         }
@@ -106,15 +100,6 @@ public final class JobNotRerunnable implements LintRule {
     }
   }
 
-  /** Returns whether Argo CD or Flux recreates the Job on each sync. */
-  private static boolean isRecreatedOnSync(K8sObject job) {
-    String hook = job.annotations().getOrDefault(ARGO_CD_HOOK_ANNOTATION, "");
-    return !hook.isEmpty() && !hook.equals("Skip")
-        || job.hasSyncOption("Replace=true")
-        || job.hasSyncOption("Force=true")
-        || job.annotations().getOrDefault(FLUX_FORCE_ANNOTATION, "").equalsIgnoreCase("enabled");
-  }
-
   private static void checkTtl(K8sObject job, Reporter reporter) {
     // Exempt the generated restore Job. Running it again has no effect, and it needs a TTL because
     // its finished pod would otherwise keep a PVC in use.
@@ -137,7 +122,7 @@ public final class JobNotRerunnable implements LintRule {
   private static void checkJobNameHasHash(
       K8sObject job, List<JobScript> scripts, Reporter reporter) {
     boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafkaAdminTool);
-    if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
+    if (holdsWork && !new JobUpdates(job).hasHashedName()) {
       reporter
           .at(
               job,
@@ -149,7 +134,7 @@ public final class JobNotRerunnable implements LintRule {
               "when you change a command or the image, the API server rejects the Job with \"field is immutable\", and the GitOps sync fails")
           .help(
               "append a hash of the Job's content to its name, so that each change creates a new Job. With Argo CD, you can make the Job a hook instead. With Flux, you can add the annotation "
-                  + FLUX_FORCE_ANNOTATION + ": enabled");
+                  + JobUpdates.FLUX_FORCE_ANNOTATION + ": enabled");
     }
   }
 }
