@@ -10,20 +10,25 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
 /** Lowers an error to a warning if an input that lint cannot read may change the result. */
 final class UncertainInputs {
+
   private final ManifestSet set;
   private final boolean mayChangeKafka;
+  private final boolean mayAddNodePools;
   private final Set<SourceLocation> overridable = new HashSet<>();
 
   UncertainInputs(ManifestModel bundle) {
     this.set = bundle.set();
     this.mayChangeKafka =
         bundle.kafkaWorkloads().stream().map(Workload::object).anyMatch(set::hasUnknownChanges);
+    this.mayAddNodePools = !set.hasAllObjectsOfKind("KafkaNodePool")
+        && bundle.strimziClusters().stream().anyMatch(each -> each.resources().usesNodePools());
     for (KafkaNode node : bundle.nodes()) {
       node.declaredConfig()
           .overridableProperties()
@@ -54,6 +59,17 @@ final class UncertainInputs {
     return isExposedCredential || finding.impact() == Impact.NOT_APPLIED;
   }
 
+  /** Returns whether an error reports a setting that exceeds the brokers of a Strimzi cluster. */
+  private static boolean needsMoreStrimziBrokers(ObjectFinding found) {
+    boolean isRejectedMinIsr =
+        found.ruleId().equals("KK3505") && found.finding().impact() == Impact.CANNOT_RUN;
+    return (found.ruleId().equals("KK3006") || isRejectedMinIsr)
+        && found
+            .object()
+            .filter(each -> each.group().equals(StrimziCluster.API_GROUP))
+            .isPresent();
+  }
+
   private Optional<String> findUnknownInput(ObjectFinding found) {
     // If Kafka's objects may be renamed, findings about the objects that refer to them are
     // uncertain too.
@@ -62,6 +78,9 @@ final class UncertainInputs {
         .filter(object -> mayChangeKafka || set.hasUnknownChanges(object))
         .isPresent()) {
       return Optional.of("a part of the kustomization that lint cannot evaluate");
+    }
+    if (mayAddNodePools && needsMoreStrimziBrokers(found)) {
+      return Optional.of("a KafkaNodePool from a chart or a remote resource");
     }
     boolean isOverridable = overridable.contains(found.location())
         || found.finding().related().stream()

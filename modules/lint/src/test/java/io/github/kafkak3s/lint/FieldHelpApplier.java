@@ -62,7 +62,7 @@ final class FieldHelpApplier {
             .filter(each -> each.remove(help.group(1)) != null)
             .map(each -> each.put(help.group(2), parseValue(help.group(3))) == null)
             .orElse(false));
-    EDITS.put("^set securityContext of each container: (\\{.+\\})$", (object, help) -> {
+    EDITS.put("^set securityContext of each container: (\\{.+\\})", (object, help) -> {
       object.containers().forEach(each -> each.put("securityContext", parseValue(help.group(1))));
       return true;
     });

@@ -141,7 +141,7 @@ class ScopeTest {
   void doesNotJudgeStrimziResourcesInTheDirectoryOfAClient() throws IOException {
     tree.write("ui/ui.yaml", pod("kafka-ui", usingSecret("till")));
 
-    assertEquals("KK1015 WARNING apps/bus/all.yaml", tree.findings("KK1015|KK1002"));
+    assertEquals("", tree.findings("KK1015|KK1002"));
   }
 
   @ParameterizedTest

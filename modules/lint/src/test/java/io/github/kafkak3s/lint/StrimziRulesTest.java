@@ -102,6 +102,28 @@ class StrimziRulesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
+      num.partitions: 3 | 3 | ''
+      offsets.topic.replication.factor: 5 | 3 | KK3006 WARNING kafka.yaml
+      num.partitions: 3 | 4 | KK3006 WARNING topic.yaml
+      transaction.state.log.min.isr: 4 | 3 | KK3505 WARNING kafka.yaml
+      transaction.state.log.min.isr: 3 | 3 | KK3505 ERROR kafka.yaml
+      num.partitions: 3 | 2 | KK3501 ERROR topic.yaml
+      """)
+  void warnsOfTooFewBrokersIfAChartOrUrlMayAddAPool(String config, int replicas, String expected)
+      throws IOException {
+    tree.write("kafka.yaml", kafka(SOUND + ", " + config), POOL);
+    tree.write("topic.yaml", topic("replicas: " + replicas));
+    for (String rest : List.of(
+        "], helmCharts: [{name: strimzi-kafka-operator, repo: 'https://charts.example.org'}]}",
+        ", 'https://example.org/monitoring.yaml']}")) {
+      tree.write("kustomization.yaml", "{resources: [kafka.yaml, topic.yaml" + rest);
+
+      assertEquals(expected, tree.findings("KK1015|KK3.*"), rest);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
       3 | 3 | '' | KK3501 ERROR
       2 | 3 | '' | KK3502 ERROR
       1 | 1 | '' | KK3503 ERROR
@@ -205,8 +227,7 @@ class StrimziRulesTest {
     tree.write("watched.yaml", resource("KafkaTopic", "a, namespace: apps", "replicas: 2"));
     tree.write("other.yaml", resource("KafkaTopic", "b, namespace: other", "replicas: 2"));
     assertEquals(
-        "KK1015 WARNING kafka.yaml, KK1015 WARNING other.yaml, KK3501 ERROR watched.yaml",
-        tree.findings("KK1015|KK3501"));
+        "KK1015 WARNING other.yaml, KK3501 ERROR watched.yaml", tree.findings("KK1015|KK3501"));
   }
 
   @Test

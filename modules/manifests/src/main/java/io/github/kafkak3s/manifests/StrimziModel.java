@@ -20,7 +20,8 @@ import java.util.Set;
  *
  * @param config the broker settings, with Kafka's defaults
  * @param pools the pools that are known to run at least one Kafka node
- * @param hasAllPools whether {@code pools} covers every Kafka node
+ * @param hasAllPools whether {@code pools} covers every Kafka node, assuming that no chart or
+ *     remote resource adds a pool
  * @param topics the managed topics whose replication settings are known
  */
 public record StrimziModel(
@@ -42,8 +43,7 @@ public record StrimziModel(
         .filter(pool -> pool.replicas().isPresent() && !pool.roles().isEmpty())
         .toList();
     boolean hasAllPools = known.size() == declared.size()
-        && known.stream().anyMatch(pool -> pool.roles().contains(Role.BROKER))
-        && (!cluster.usesNodePools() || set.hasAllObjectsOfKind("KafkaNodePool"));
+        && known.stream().anyMatch(pool -> pool.roles().contains(Role.BROKER));
     return new StrimziModel(
         cluster,
         KafkaNodeConfig.ofCustomResource(

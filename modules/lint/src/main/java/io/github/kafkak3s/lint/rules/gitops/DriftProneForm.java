@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.gitops;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
@@ -12,6 +13,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * KK9010: reports values that the API server normalizes, which Argo CD can show as permanent drift.
@@ -117,8 +120,23 @@ public final class DriftProneForm implements LintRule {
               "the API server adds default fields to the PVC template " + Texts.quote(name),
               "write " + missing + " in the PVC template",
               reporter)
+          .severity(mayUseServerSideApply(reporter.bundle()) ? Severity.WARNING : Severity.INFO)
           .about(name);
     }
+  }
+
+  /** Only with server-side apply does Argo CD compare the list of PVC templates as a whole. */
+  private static boolean mayUseServerSideApply(ManifestModel bundle) {
+    return bundle.context().isGenerated()
+        || Stream.concat(
+                bundle.set().objects().stream(),
+                bundle.set().deployers().stream().map(GitOpsDeployer::object))
+            .flatMap(object -> Stream.concat(
+                object.node().textsAt("spec", "syncPolicy", "syncOptions").stream(),
+                Stream.of(object
+                    .node()
+                    .textAt("metadata", "annotations", "argocd.argoproj.io/sync-options"))))
+            .anyMatch(options -> options.contains("ServerSideApply=true"));
   }
 
   private static void checkQuantity(YamlMap.Entry entry, Reporter reporter) {
@@ -160,10 +178,12 @@ public final class DriftProneForm implements LintRule {
     boolean isPort = port.at("port") != null || port.at("containerPort") != null;
     if (isPort && port.at("protocol") == null) {
       report(
-          port.location(),
-          "the port has no protocol, so the API server adds protocol: TCP",
-          "write protocol: TCP",
-          reporter);
+              port.location(),
+              "the port has no protocol, so the API server adds protocol: TCP",
+              "write protocol: TCP",
+              reporter)
+          .severity(Severity.INFO)
+          .consequence("Argo CD normally ignores this default, so the object stays in sync");
     }
   }
 

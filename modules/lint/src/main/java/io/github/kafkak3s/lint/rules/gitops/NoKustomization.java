@@ -27,6 +27,7 @@ public final class NoKustomization implements LintRule {
     if (set.kustomizations().isEmpty() && set.kustomizeOutcome().problems().isEmpty()) {
       reporter
           .at(location.get(), "the directory has no kustomization.yaml")
+          .severity(Severity.INFO)
           .impact(Impact.IN_PRODUCTION)
           .consequence(
               "without a list of the files, it is easy to forget one when you apply them by hand")

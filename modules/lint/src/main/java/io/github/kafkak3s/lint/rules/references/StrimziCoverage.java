@@ -41,7 +41,6 @@ final class StrimziCoverage {
             first,
             first.location(),
             "lint checks only the replication settings, the quorum size and the storage type of a Strimzi cluster")
-        .severity(bundle.set().ofKind("Kafka").isEmpty() ? Severity.INFO : Severity.WARNING)
         .consequence(
             "lint does not check listeners, security, scheduling, other Kafka settings, ZooKeeper or Strimzi's other resources")
         .help("review these parts yourself");
@@ -74,6 +73,16 @@ final class StrimziCoverage {
               reporter)
           .help(
               "lint rendered manifests that contain every KafkaNodePool of the cluster, each with its roles and number of replicas");
+    } else if (cluster.resources().usesNodePools()
+        && !reporter.hasAllObjectsOfKind("KafkaNodePool")) {
+      reporter
+          .at(
+              kafka,
+              kafka.location(),
+              "lint assumes that no chart or remote resource adds a KafkaNodePool to "
+                  + kafka.quotedName())
+          .consequence("findings that depend on the number of brokers are only warnings")
+          .help("run the lint goal on the output of kubectl kustomize");
     }
     for (NodeProperty property : cluster.config().allProperties()) {
       if (REPLICATION_PROPERTY.matcher(property.name()).matches()

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.security;
 import static io.github.kafkak3s.core.diagnostics.Severity.ERROR;
 
 import io.github.kafkak3s.core.diagnostics.Impact;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiVersions;
 import io.github.kafkak3s.lint.LintRule;
@@ -19,8 +20,8 @@ import java.util.Set;
 
 /**
  * KK8009: reports pod templates that violate the Pod Security Standards. The finding is an error if
- * the Namespace enforces the standard. Otherwise it is a warning and is reported only for Kafka
- * pods.
+ * the Namespace enforces the standard. Otherwise it is reported only for Kafka pods: as a warning
+ * if they ask for privileges, and as an info if they merely lack hardening.
  */
 public final class NoSecurityContext implements LintRule {
   private static final long RECOMMENDED_USER_ID = 1000;
@@ -56,12 +57,30 @@ public final class NoSecurityContext implements LintRule {
             PodSecurity.findViolations(workload, true, PodSecurity.LATEST_VERSION);
         if (!violations.isEmpty()) {
           report(reporter, workload, nodes, violations, "the Pod Security level \"restricted\"")
+              .severity(
+                  asksForPrivileges(workload, nodes.get(0)) ? Severity.WARNING : Severity.INFO)
               .impact(Impact.IN_PRODUCTION)
               .consequence(
                   "an attacker who gets into the container has more access to the Kubernetes node than Kafka needs");
         }
       }
     }
+  }
+
+  /**
+   * Returns whether Kafka runs as root, or the pods violate even the baseline level. A host port
+   * does not count, because it only provides external access.
+   */
+  private static boolean asksForPrivileges(Workload workload, KafkaNode node) {
+    return runsAsRoot(node)
+        || PodSecurity.findViolations(workload, false, PodSecurity.LATEST_VERSION).stream()
+            .anyMatch(violation -> !violation.isHostPort());
+  }
+
+  private static boolean runsAsRoot(KafkaNode node) {
+    String own = node.container().node().textAt("securityContext", "runAsUser");
+    String ofPod = node.workload().podSpec().textAt("securityContext", "runAsUser");
+    return (own.isEmpty() ? ofPod : own).equals("0");
   }
 
   /**
@@ -104,6 +123,9 @@ public final class NoSecurityContext implements LintRule {
     }
     long user = nodes.isEmpty() ? 0 : nodes.get(0).image().userId();
     String shown = workload.quotedName();
+    String ownershipWarning = nodes.stream().anyMatch(NoSecurityContext::runsAsRoot)
+        ? ". Warning: in a running cluster, first give that user the files on the volumes. They belong to root, so Kafka would not start"
+        : "";
     return reporter
         .at(
             workload.object(),
@@ -125,6 +147,6 @@ public final class NoSecurityContext implements LintRule {
                     : "set securityContext of each container: {allowPrivilegeEscalation: false, "
                         + "capabilities: {drop: [ALL]}, runAsNonRoot: true, runAsUser: "
                         + (user == 0 ? RECOMMENDED_USER_ID : user)
-                        + ", seccompProfile: {type: RuntimeDefault}}");
+                        + ", seccompProfile: {type: RuntimeDefault}}" + ownershipWarning);
   }
 }
