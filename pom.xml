@@ -16,6 +16,7 @@
     <module>modules/test-support</module>
     <module>modules/core</module>
     <module>modules/runtime</module>
+    <module>modules/agent</module>
     <module>modules/manifests</module>
     <module>modules/compiler</module>
     <module>modules/lint</module>
@@ -298,6 +299,55 @@
             <!-- Bytecode analysis cannot see what Javadoc or a test needs at run time. -->
             <ignoreNonCompile>true</ignoreNonCompile>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- Builds the jars that run in the cluster, if a module binds the execution to a phase.
+               Changing a version here may change their bytes. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
+          <executions>
+            <execution>
+              <id>runtime-jars</id>
+              <phase>none</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>${java.home}/bin/java</executable>
+                <includePluginDependencies>true</includePluginDependencies>
+                <classpathScope>compile</classpathScope>
+                <addOutputToClasspath>false</addOutputToClasspath>
+                <arguments>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>-classpath</argument>
+                  <classpath/>
+                  <argument>../runtime/src/packaging/RuntimeJars.java</argument>
+                  <argument>src/main/java</argument>
+                  <argument>${project.build.directory}/runtime-classes</argument>
+                  <argument>${project.build.outputDirectory}</argument>
+                  <argument>../runtime/src/main/java/io/github/kafkak3s/program</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+          <dependencies>
+            <dependency>
+              <groupId>org.eclipse.jdt</groupId>
+              <artifactId>ecj</artifactId>
+              <version>3.41.0</version>
+            </dependency>
+            <dependency>
+              <groupId>com.jcraft</groupId>
+              <artifactId>jzlib</artifactId>
+              <version>1.1.3</version>
+            </dependency>
+            <dependency>
+              <groupId>org.apache.commons</groupId>
+              <artifactId>commons-compress</artifactId>
+              <version>1.28.0</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

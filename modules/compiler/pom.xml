@@ -47,6 +47,13 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Only for its jars, which bundles with the agent contain. -->
+      <groupId>io.github.kafkak3s</groupId>
+      <artifactId>kafka-k3s-agent</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.github.kafkak3s</groupId>
       <artifactId>kafka-k3s-test-support</artifactId>
       <version>${project.version}</version>

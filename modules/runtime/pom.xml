@@ -25,19 +25,6 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Only for the records of the metadata log, which the agent reads in Kafka's JVM. -->
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-metadata</artifactId>
-      <version>${kafka.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${runtime.jackson.version}</version>
@@ -72,51 +59,14 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Builds the jars that run in the cluster. Changing a version here may change their bytes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
         <executions>
           <execution>
             <id>runtime-jars</id>
             <phase>compile</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <includePluginDependencies>true</includePluginDependencies>
-              <classpathScope>compile</classpathScope>
-              <addOutputToClasspath>false</addOutputToClasspath>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>src/packaging/RuntimeJars.java</argument>
-                <argument>src/main/java</argument>
-                <argument>${project.build.directory}/runtime-classes</argument>
-                <argument>${project.build.outputDirectory}</argument>
-              </arguments>
-            </configuration>
           </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>org.eclipse.jdt</groupId>
-            <artifactId>ecj</artifactId>
-            <version>3.41.0</version>
-          </dependency>
-          <dependency>
-            <groupId>com.jcraft</groupId>
-            <artifactId>jzlib</artifactId>
-            <version>1.1.3</version>
-          </dependency>
-          <dependency>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-compress</artifactId>
-            <version>1.28.0</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -86,16 +86,19 @@ public final class RuntimeJars {
   /**
    * Compiles the runtime against this program's class path, and writes the jars.
    *
-   * @param arguments the source root, a scratch directory, and the module's class output directory
+   * @param arguments the source root, a scratch directory, the module's class output directory, and
+   *     any further directories with shared sources
    */
   public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
     Path sources = Path.of(arguments[0]);
     Path classes = Path.of(arguments[1]);
     Path output = Path.of(arguments[2]);
-    for (Path stale : files(Files.createDirectories(classes))) {
-      Files.delete(stale);
+    deleteContents(Files.createDirectories(classes));
+    List<Path> sourceFiles = new ArrayList<>(files(sources));
+    for (int i = 3; i < arguments.length; i++) {
+      sourceFiles.addAll(files(Path.of(arguments[i])));
     }
-    compile(sources, classes);
+    compile(sourceFiles, classes);
     try (Stream<Path> packages = Files.list(classes.resolve(ROOT_PACKAGE))) {
       for (Path directory : packages.toList()) {
         String name = directory.getFileName().toString();
@@ -189,12 +192,16 @@ public final class RuntimeJars {
     }
   }
 
-  private static void compile(Path sources, Path classes) throws IOException {
+  private static void compile(List<Path> sources, Path classes) throws IOException {
     List<String> command = new ArrayList<>(List.of("--release", JAVA_RELEASE));
     command.addAll(List.of("-encoding", "UTF-8", "-g:lines,source", "-proc:none", "-nowarn"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(List.of("-d", classes.toString()));
-    files(sources).forEach(source -> command.add(source.toString()));
+    // The shared sources can be below the source root.
+    sources.stream()
+        .map(source -> source.toAbsolutePath().normalize().toString())
+        .distinct()
+        .forEach(command::add);
     PrintWriter log = new PrintWriter(System.err, true, UTF_8);
     if (!BatchCompiler.compile(command.toArray(String[]::new), log, log, null)) {
       throw new IOException("The runtime does not compile for Java " + JAVA_RELEASE);
@@ -248,6 +255,14 @@ public final class RuntimeJars {
       out.write(content);
     }
     return bytes.toByteArray();
+  }
+
+  private static void deleteContents(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
+      for (Path path : paths.skip(1).sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
   }
 
   private static List<Path> files(Path directory) throws IOException {

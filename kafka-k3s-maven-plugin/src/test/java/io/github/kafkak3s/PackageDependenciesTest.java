@@ -81,11 +81,7 @@ class PackageDependenciesTest {
       .should()
       .dependOnClassesThat()
       .resideOutsideOfPackages(
-          ROOT_PACKAGE_PREFIX + "brokers.local.child..",
-          ROOT_PACKAGE_PREFIX + "node..",
-          "org.apache.kafka..",
-          "java..",
-          "javax..");
+          ROOT_PACKAGE_PREFIX + "brokers.local.child..", "org.apache.kafka..", "java..", "javax..");
 
   @ArchTest
   static final ArchRule provisionerUsesOnlyKafkaClients = noClasses()

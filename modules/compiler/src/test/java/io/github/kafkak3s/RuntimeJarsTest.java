@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Tests the jars that the build makes from the runtime module. */
+/** Tests the jars that the build makes from the modules runtime and agent. */
 class RuntimeJarsTest {
   private static final int JAVA_11_CLASS_VERSION = 55;
   private static final Pattern RUNTIME_CLASS = Pattern.compile("io/github/kafkak3s(/[\\w$-]+)+");
@@ -115,9 +115,10 @@ class RuntimeJarsTest {
         .collect(Collectors.joining(File.pathSeparator));
     List<String> arguments = new ArrayList<>(
         List.of("--release", "17", "-proc:none", "-cp", classPath, "-d", output.toString()));
-    Path root = CaseFiles.repositoryRoot().resolve("modules/runtime/src/main/java");
-    arguments.addAll(List.of("-sourcepath", root.toString()));
-    try (Stream<Path> sources = Files.walk(root.resolve("io/github/kafkak3s/node"))) {
+    Path modules = CaseFiles.repositoryRoot().resolve("modules");
+    arguments.addAll(
+        List.of("-sourcepath", modules.resolve("runtime/src/main/java").toString()));
+    try (Stream<Path> sources = Files.walk(modules.resolve("agent/src/main/java"))) {
       sources.filter(Files::isRegularFile).forEach(source -> arguments.add(source.toString()));
     }
     assertEquals(

@@ -64,9 +64,10 @@ public final class CaseFiles {
     return sources;
   }
 
-  /** Returns the jar that the runtime module built for a program, such as {@code provision}. */
+  /** Returns the jar that the build has made for a program, such as {@code provision}. */
   public static Path runtimeJar(String program) {
-    return ROOT.resolve("modules/runtime/target/classes/io/github/kafkak3s")
+    return ROOT.resolve(program.equals("node") ? "modules/agent" : "modules/runtime")
+        .resolve("target/classes/io/github/kafkak3s")
         .resolve(program)
         .resolve(program + ".jar");
   }

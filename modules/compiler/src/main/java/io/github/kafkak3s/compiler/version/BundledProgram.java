@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The programs that bundles contain as jars. The build compiles each program from one package in
- * the module {@code runtime}.
+ * the module {@code runtime} or {@code agent}.
  */
 public enum BundledProgram {
   NODE("node", Part.NODE_JAR, "runs in Kafka's pods, with access to their disks"),

@@ -20,8 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * versions.
  */
 class ReleaseNumbersTest {
-  /** The runtime cannot use {@link KafkaReleases}. */
-  private static final Path RUNTIME = CaseFiles.repositoryRoot().resolve("modules/runtime");
+  /** The programs in the cluster cannot use {@link KafkaReleases}. */
+  private static final List<Path> PROGRAM_MODULES = List.of(
+      CaseFiles.repositoryRoot().resolve("modules/runtime"),
+      CaseFiles.repositoryRoot().resolve("modules/agent"));
 
   private static final Pattern VERSION_LITERAL =
       Pattern.compile("\"[3-9]\\.(?:[0-9]+(?:\\.[0-9]+|-IV[0-9]+)?)?\"|KafkaReleases\\.\\w+\\(\"");
@@ -32,7 +34,7 @@ class ReleaseNumbersTest {
     for (Path file : CaseFiles.mainSources()) {
       if (file.toString().endsWith(".java")
           && !file.getParent().endsWith("core/kafka")
-          && !file.startsWith(RUNTIME)) {
+          && PROGRAM_MODULES.stream().noneMatch(file::startsWith)) {
         Files.readAllLines(file).stream()
             .filter(ReleaseNumbersTest::containsVersionLiteral)
             .forEach(line -> found.add(file.getFileName() + ": " + line.strip()));
