@@ -94,6 +94,8 @@ jobs:
       - env:
           TESTS: ${{ matrix.tests }}
         run: mvn -B -ntp -Pslow test -pl modules/system-tests "-Dtest=$TESTS" -Dkafka-k3s.requireTools=true
+      - if: strategy.job-index == 0
+        run: mvn -B -ntp -Pall-releases test -pl modules/system-tests -Dtest=AgentStartAllReleasesTest -Dkafka-k3s.releases=4.3.1
 
   platforms:
     name: README commands and goals (${{ matrix.os }})
@@ -126,6 +128,7 @@ jobs:
       fail-fast: false
       matrix:
         tests:
+          - AgentSwitchE2E
           - SecuredE2E,UpgradeE2E
           - DedicatedE2E,GrowthE2E
           - ScalingE2E,BackupE2E

@@ -34,7 +34,7 @@ public enum Requirement {
       "-Dkafka-k3s.metrics does not name a directory with otelcol-contrib and prometheus",
       () -> Files.isExecutable(Path.of(System.getProperty("kafka-k3s.metrics", ""), "prometheus")),
       true)),
-  /** The JSON schemas that {@code tools/testing/schemas} builds. {@code .ci/checks} passes them. */
+  /** The JSON schemas that {@code tools/testing/schemas} builds. {@code .ci/run} passes them. */
   SCHEMAS(parameter("kafka-k3s.schemas")),
   /** The address of Traefik in the cluster of the end-to-end tests. */
   GATEWAY(parameter("kafka-k3s.e2e.gateway")),

@@ -79,18 +79,18 @@ class WorkflowTest {
 
   /** Returns whether .ci/run runs a test, a schedule or a script. Fails if it does not exist. */
   private static boolean runsInCi(String name) throws IOException {
-    String scripts = read(".ci/run") + read(".ci/checks");
+    String script = read(".ci/run");
     if (Schedule.names().contains(name)) {
       return name.equals(FaultsE2E.DEFAULT_SCHEDULE) && runsInCi("FaultsE2E");
     }
     if (endToEndClasses().contains(name.replaceFirst("#.*", ""))) {
       return Pattern.compile("(?m)^e2e_tests='(.*,)?" + name + "[,']")
-          .matcher(scripts)
+          .matcher(script)
           .find();
     }
     if (name.endsWith("Test")) {
-      // Both tiers run in CI, and any other tag excludes a test.
-      return !Pattern.compile("@Tag\\(\"(?!slow)").matcher(sourceOf(name)).find();
+      // Both tiers run in CI, and any other tag excludes a test unless the script names it.
+      return script.contains("-Dtest=" + name + " ") || !Pattern.compile("@Tag\\(\"(?!slow)").matcher(sourceOf(name)).find();
     }
     assertTrue(Files.exists(CaseFiles.repositoryRoot().resolve(name)), name + " does not exist");
     if (name.startsWith("src/it/")) {
@@ -98,7 +98,7 @@ class WorkflowTest {
           .matcher(read("kafka-k3s-maven-plugin/pom.xml"))
           .find();
     }
-    return Pattern.compile("(?m)^" + Pattern.quote(name)).matcher(scripts).find();
+    return Pattern.compile("(?m)^" + Pattern.quote(name)).matcher(script).find();
   }
 
   private static String sourceOf(String testClass) throws IOException {
