@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Lab.TAG)
 @Requires(Requirement.FLUX)
 class FaultsE2E {
-  static final String DEFAULT_SCHEDULE = "every-commit";
+  static final String DEFAULT_SCHEDULE = "five-faults";
 
   /** Consecutive schedules share a cluster, because forming one is slow. */
   private static FaultSite site;

@@ -35,10 +35,11 @@ class OverloadE2E {
   @Test
   @Order(10)
   void deploysBundleWithoutLimits() {
-    testCluster.runScenario("first apply of a bundle of 013c8f917", ExpectedRestarts.none(), () -> {
-      backups.deployReleasedCase("overload");
-      correctClient = testCluster.startClient(namespace(), SECRET);
-    });
+    testCluster.runScenario(
+        "first apply of a bundle of defaults version 9", ExpectedRestarts.none(), () -> {
+          backups.deployReleasedCase("overload");
+          correctClient = testCluster.startClient(namespace(), SECRET);
+        });
   }
 
   @Test

@@ -79,7 +79,7 @@ class RebuildE2E {
     });
   }
 
-  /** Deploys the Kafka pods of 4d4fc80c6 with backups, and returns the commit. */
+  /** Deploys the Kafka pods of defaults version 11 with backups, and returns the commit. */
   private String deployReleasedCluster() throws IOException {
     project().copyReleasedCase("lost-server");
     project()

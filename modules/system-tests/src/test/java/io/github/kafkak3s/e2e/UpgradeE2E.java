@@ -19,7 +19,7 @@ class UpgradeE2E {
   @Order(10)
   void deploysBundleFromEarlierPlugin() {
     testCluster.runScenario(
-        "first apply of a bundle of 623fef81, Kafka 4.2", ExpectedRestarts.none(), () -> {
+        "first apply of a bundle of defaults version 7, Kafka 4.2", ExpectedRestarts.none(), () -> {
           testCluster.project().copyReleasedCase("end-to-end");
           testCluster.applyManifests();
           testCluster.applySecrets();
@@ -30,11 +30,12 @@ class UpgradeE2E {
   @Test
   @Order(20)
   void pluginUpgradeRestartsNoPods() {
-    testCluster.runScenario("plugin upgraded from 623fef81", ExpectedRestarts.none(), () -> {
-      testCluster.project().mvn("check");
-      testCluster.deploy();
-      testCluster.awaitHealthyStatus();
-    });
+    testCluster.runScenario(
+        "plugin upgraded from defaults version 7", ExpectedRestarts.none(), () -> {
+          testCluster.project().mvn("check");
+          testCluster.deploy();
+          testCluster.awaitHealthyStatus();
+        });
   }
 
   /**

@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Upgrades a running cluster of 8bacc926, and restores a backup that the former program made. */
+/**
+ * Upgrades a running cluster of defaults version 9, and restores a backup that the former program
+ * made.
+ */
 @OnCluster
 class UpgradeGoalE2E {
   @RegisterExtension

@@ -90,7 +90,8 @@ class WorkflowTest {
     }
     if (name.endsWith("Test")) {
       // Both tiers run in CI, and any other tag excludes a test unless the script names it.
-      return script.contains("-Dtest=" + name + " ") || !Pattern.compile("@Tag\\(\"(?!slow)").matcher(sourceOf(name)).find();
+      return script.contains("-Dtest=" + name + " ")
+          || !Pattern.compile("@Tag\\(\"(?!slow)").matcher(sourceOf(name)).find();
     }
     assertTrue(Files.exists(CaseFiles.repositoryRoot().resolve(name)), name + " does not exist");
     if (name.startsWith("src/it/")) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The sequences in which the agent of commit 4d4fc80c6 discarded records, or left partitions
+ * The sequences in which the agent of defaults version 11 discarded records, or left partitions
  * offline. All topics sync unless a test says otherwise, so a killed broker has what it would have
  * after a power cut. Outages take most of the time, so cases share an outage if they can, each with
  * its own topic.

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The rule of commit 4f1a4d87b. It shows that the model finds the bugs of that rule. */
+/** The rule of defaults version 13. It shows that the model finds the bugs of that rule. */
 final class Defaults13Guard implements StartGuard {
   private static final Duration MAX_HANDOVER = WAIT_FOR_LOGS.plusMinutes(1);
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ElectionModelTest {
   private static final int RUNS = Integer.getInteger("kafka-k3s.model.runs", 2_000);
 
-  /** The rule of commit 4d4fc80c6, which takes the present state as proof of the past. */
+  /** The rule of defaults version 11, which takes the present state as proof of the past. */
   private static boolean earlierRule(
       ReplicationModel model, Candidates candidates, List<ReplicaLog> published)
       throws IOException {
@@ -108,7 +108,7 @@ class ElectionModelTest {
         findLoss(3, 2, List.of(), ElectionModelTest::earlierRule, Guard.NEW_DISKS));
   }
 
-  /** In commit 2f780f873, Kafka elects the faulty disk, and the agent trusts its evidence. */
+  /** In defaults version 12, Kafka elects the faulty disk, and the agent trusts its evidence. */
   @ParameterizedTest
   @EnumSource(names = {"SHORTENED_LOG", "OLD_DISK"})
   void findsLossIfOnlyNewDisksAreGuarded(Fault fault) throws IOException {

@@ -56,7 +56,7 @@ final class ModelBroker {
 
   private ModelBroker image;
 
-  /** Whether the agent of commit 4d4fc80c6 would have published that the broker is copying. */
+  /** Whether the agent of defaults version 11 would have published that the broker is copying. */
   boolean isKnownToCatchUp;
 
   ModelBroker(int id, int staticMinIsr) {

@@ -35,7 +35,7 @@ final class RandomRun {
 
   /** The guard that runs before a broker starts. */
   enum Guard {
-    /** The guard of commit 2f780f873 and earlier. */
+    /** The guard of defaults version 12 and earlier. */
     NEW_DISKS,
     SHORT_LOGS
   }

@@ -12,8 +12,6 @@ import java.util.Set;
 
 /** An entry of {@code spec.users}. */
 public final class UserSpec extends SpecSection<UserSpec> {
-  /** Matches user names that can appear unescaped in a Secret name. */
-  public static final String KUBERNETES_NAME = FieldTypes.DNS_SUBDOMAIN_REGEX;
   /**
    * A user name that is safe in Kafka's tools, file names, certificates and the provisioner's state
    * file.

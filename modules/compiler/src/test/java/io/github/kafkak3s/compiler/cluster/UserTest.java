@@ -3,9 +3,10 @@ package io.github.kafkak3s.compiler.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.spec.UserSpec;
+import io.github.kafkak3s.core.kubernetes.Names;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class UserTest {
     for (String name : names) {
       String secret = User.secretName("orders", name);
       assertTrue(secrets.add(secret), secret);
-      assertTrue(secret.matches(UserSpec.KUBERNETES_NAME), secret);
+      assertEquals(Optional.empty(), Names.checkDnsSubdomain(secret));
     }
   }
 }

@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The schemas are not part of this project, so the tests are skipped unless the system property
  * {@code kafka-k3s.schemas} points to a directory with them. It must contain {@code k8s-1.30} to
  * {@code k8s-1.36}, each with {@code <group>_<version>_<kind>.json} files, plus such files for
- * custom resources. {@code tools/testing/schemas} builds it, and {@code .ci/run} runs these
- * tests.
+ * custom resources. {@code tools/testing/schemas} builds it, and {@code .ci/run} runs these tests.
  */
 @Requires(Requirement.SCHEMAS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -33,8 +33,9 @@ public record LocalSettings(
         directory, addressing, heap, singleNode, ports, Purpose.SIMULATION, SavedState.temporary());
   }
   /** Creates settings that use any free ports. */
-  public LocalSettings(Path directory, Addressing addressing, Optional<String> heap, boolean fold) {
-    this(directory, addressing, heap, fold, Optional.empty());
+  public LocalSettings(
+      Path directory, Addressing addressing, Optional<String> heap, boolean singleNode) {
+    this(directory, addressing, heap, singleNode, Optional.empty());
   }
 
   /**

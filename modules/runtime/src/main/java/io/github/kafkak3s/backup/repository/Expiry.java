@@ -34,7 +34,7 @@ final class Expiry {
   }
 
   private void pinLostRecords() {
-    // The first release recorded no history, so its snapshots count as the cluster's own.
+    // The oldest snapshots have no history, so they count as the cluster's own.
     Set<String> continued = new HashSet<>(Set.of(""));
     snapshots.stream().limit(1).forEach(newest -> continued.add(newest.history()));
     snapshots.forEach(snapshot -> continued.addAll(snapshot.labels(Snapshot.CONTINUES_LABEL)));

@@ -190,7 +190,7 @@ public final class Snapshot {
         .collect(Collectors.toList());
   }
 
-  /** Returns the id of the cluster that made the snapshot. The first release recorded none. */
+  /** Returns the id of the cluster that made the snapshot. The oldest snapshots have none. */
   public String history() {
     return label(HISTORY_LABEL).orElse("");
   }

@@ -220,8 +220,8 @@ public final class BackupLedger {
   }
 
   /**
-   * Returns whether the cluster was found to have no lost predecessor. The first release wrote no
-   * verdict, so its backups count as one.
+   * Returns whether the cluster was found to have no lost predecessor. The oldest backup program
+   * wrote no verdict, so its backups count as one.
    */
   public boolean hasOwnHistory() {
     return get(HISTORY_KEY).map(OWN_HISTORY::equals).orElseGet(this::hasBackups);

@@ -56,7 +56,7 @@ record FormatConfigCheck(KafkaNodeConfig options, Reporter reporter) {
   private void checkValue(NodeProperty setting, KafkaOption known) {
     setting.value().flatMap(known::findProblem).ifPresent(problem -> {
       String text = setting.name() + ": " + problem;
-      // Baselines identify this finding by the wording of the first release.
+      // Baselines identify this finding by its original wording.
       String identity = text.replace(" is not one of ", " is none of ") + " (" + known.type() + ")";
       report(setting.keyLocation(), text, "correct the value").about(identity);
     });
