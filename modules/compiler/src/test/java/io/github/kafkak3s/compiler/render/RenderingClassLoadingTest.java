@@ -13,6 +13,7 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.node.ReadinessAgent;
+import io.github.kafkak3s.program.state.DesiredState;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -65,6 +66,7 @@ class RenderingClassLoadingTest {
                   Findings.class,
                   Bundle.class,
                   ReadinessAgent.class,
+                  DesiredState.class,
                   Yaml.class,
                   Editable.class,
                   Namespace.class,
