@@ -74,6 +74,7 @@
         <targetPath>io/github/kafkak3s/lint/pages</targetPath>
         <includes>
           <include>*.md</include>
+          <include>agent/*.md</include>
         </includes>
       </resource>
     </resources>

@@ -37,7 +37,7 @@ class DocumentationLinksTest {
   private static final Pattern PAGE_PATH =
       Pattern.compile("(?<![\\w/])(docs/[\\w./-]+\\.(?:md|json))(?:,\\s+\\\\?\"([^\"\\\\]+))?");
 
-  private static final Pattern PAGE_OPTION = Pattern.compile("-Dpage=([a-z][a-z0-9-]*)");
+  private static final Pattern PAGE_OPTION = Pattern.compile("-Dpage=([a-z][a-z0-9/-]*)");
 
   @Test
   void markdownLinksHaveTargets() throws IOException {

@@ -23,7 +23,8 @@ class CaRotationE2E {
 
   @Test
   void replacesCaAndKeepsPasswordsWithoutRestartingKafka() throws IOException {
-    Runbook page = Runbook.of("docs/rotating-the-ca.md");
+    Runbook page = Runbook.withAgent("docs/rotating-the-ca.md");
+    String awaitReload = page.findBlock("serial=");
     testCluster.runScenario("first apply before a CA rotation", ExpectedRestarts.none(), () -> {
       testCluster.writeKafkaYaml(
           """
@@ -46,10 +47,10 @@ class CaRotationE2E {
     testCluster.runScenario("CA rotation by the manual", ExpectedRestarts.none(), () -> {
       run(page, "rm -r target; kubectl -n kafka delete secret kafka-ca");
       run(page, page.findBlock("newSecrets"));
-      run(page, page.findBlock("patch secret"));
+      run(page, page.findBlock("patch secret") + awaitReload);
       updateAndRestartClient(page);
-      run(page, page.findBlock("replace --force"));
-      run(page, page.findBlock("await_cas 1"));
+      run(page, page.findBlock("replace --force") + awaitReload);
+      run(page, page.findBlock("rm \"$dir/old-ca.crt\"") + awaitReload);
       updateAndRestartClient(page);
     });
 

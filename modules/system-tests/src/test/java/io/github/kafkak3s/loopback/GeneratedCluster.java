@@ -38,11 +38,14 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlReader;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.core.yaml.YamlWriter;
+import io.github.kafkak3s.lint.RulePages;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.operations.runbook.AgentVariant;
 import io.github.kafkak3s.operations.runbook.RunbookPage;
+import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -708,8 +711,10 @@ public final class GeneratedCluster implements AutoCloseable {
   public Runbook runbook(String page, String pod) throws IOException {
     ManifestSet set = ManifestSet.of(bundle, "deploy/" + bundle.directory(), new Findings());
     ManifestModel model = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
-    String text = Files.readString(CaseFiles.repositoryRoot().resolve(page));
-    String name = page.substring("docs/".length(), page.length() - ".md".length());
+    String name = Runbook.pageName(page);
+    String text = AgentVariant.read(name, RulePages::readPage)
+        .filter(variant -> !new CommittedManifests(model).omitsAgent())
+        .orElse(Files.readString(CaseFiles.repositoryRoot().resolve(page)));
     return Runbook.of(page, RunbookPage.adaptRunbook(name, text, model, Optional.of(pod)));
   }
 

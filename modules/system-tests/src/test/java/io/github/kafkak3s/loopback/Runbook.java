@@ -1,6 +1,8 @@
 package io.github.kafkak3s.loopback;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.lint.RulePages;
+import io.github.kafkak3s.operations.runbook.AgentVariant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -11,6 +13,15 @@ public record Runbook(String page, List<String> blocks) {
   /** Reads a page by its path relative to the repository root. */
   public static Runbook of(String page) throws IOException {
     return inLanguage(page, "sh");
+  }
+
+  /** Reads a page as {@code explain} prints it for a cluster with the agent. */
+  public static Runbook withAgent(String page) {
+    return of(page, AgentVariant.read(pageName(page), RulePages::readPage).orElseThrow());
+  }
+
+  static String pageName(String page) {
+    return page.substring("docs/".length(), page.length() - ".md".length());
   }
 
   /** Reads the code blocks of a page that are in a language such as {@code yaml}. */

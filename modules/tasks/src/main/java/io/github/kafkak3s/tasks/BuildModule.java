@@ -20,7 +20,7 @@ public interface BuildModule {
   Pattern GOAL_COMMAND_PATTERN = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
 
   /** Matches the path of a manual page in a help text. */
-  Pattern DOCS_PAGE_PATTERN = Pattern.compile("\\bdocs/([a-z0-9-]+)\\.md\\b");
+  Pattern DOCS_PAGE_PATTERN = Pattern.compile("\\bdocs/((?:agent/)?[a-z0-9-]+)\\.md\\b");
 
   TaskLog log();
 

@@ -71,7 +71,8 @@ class DocsExamplesTest {
   @TestFactory
   Stream<DynamicTest> generateAcceptsEveryExample() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
+    try (Stream<Path> pages =
+        Stream.concat(Files.list(ROOT.resolve("docs")), Files.list(ROOT.resolve("docs/agent")))) {
       for (Path page : Stream.concat(pages.sorted(), Stream.of(ROOT.resolve("README.md")))
           .filter(each -> each.toString().endsWith(".md"))
           .toList()) {

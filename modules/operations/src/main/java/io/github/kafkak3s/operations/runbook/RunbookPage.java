@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.runbook;
 
 import io.github.kafkak3s.manifests.ManifestModel;
-import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ public final class RunbookPage {
   private static final Set<String> RUNBOOKS = Set.of(
       "agent",
       "cert-manager",
+      "clocks",
       "consumer-groups",
       "damaged-disks",
       "declared-volumes",
@@ -53,10 +53,6 @@ public final class RunbookPage {
       "This is for the cluster `kafka` in the namespace `kafka`.";
   private static final String SINGLE_BROKER_WARNING =
       " It has one broker, whose disk holds the only copy of every record.";
-
-  private static final String WITHOUT_AGENT_HEADING = "# Without the agent";
-  private static final String WITHOUT_AGENT_NOTICE =
-      " **It has no agent, so first read \"Without the agent\" below.**";
 
   /** Matches a shell block or code span with a command for the example cluster. */
   private static final Pattern EXAMPLE_COMMAND =
@@ -123,11 +119,7 @@ public final class RunbookPage {
         : EXAMPLE_CLUSTER_SENTENCE;
     String text =
         TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
-    if (new CommittedManifests(cluster).omitsAgent() && page.contains(WITHOUT_AGENT_HEADING)) {
-      introduction += WITHOUT_AGENT_NOTICE;
-    }
-    List<String> paragraphs = new ArrayList<>(
-        List.of(new AgentCommands(cluster).omitUnavailable(text).split("\\R{2}", -1)));
+    List<String> paragraphs = new ArrayList<>(List.of(text.split("\\R{2}", -1)));
     paragraphs.removeIf(
         paragraph -> paragraph.contains("`mvn kafka-k3s:explain -Dpage=" + name + " "));
     paragraphs.add(1, introduction);

@@ -1,7 +1,6 @@
 package io.github.kafkak3s.operations.runbook;
 
 import static io.github.kafkak3s.TextAssertions.assertContainsAll;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,13 +14,11 @@ import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that runbooks are adapted to the names, ports and settings of a cluster. */
@@ -42,8 +39,14 @@ class RunbookPageTest {
     return Files.readString(CaseFiles.repositoryRoot().resolve("docs/" + name + ".md"));
   }
 
+  private static String pageWithAgent(String name) throws IOException {
+    return AgentVariantTest.readVariant(name).orElse(page(name));
+  }
+
   private static String adaptedPage(String name, String bundle, String pod) throws IOException {
-    return RunbookPage.adaptRunbook(name, page(name), cluster(bundle), Optional.ofNullable(pod));
+    ManifestModel cluster = cluster(bundle);
+    String text = new CommittedManifests(cluster).omitsAgent() ? page(name) : pageWithAgent(name);
+    return RunbookPage.adaptRunbook(name, text, cluster, Optional.ofNullable(pod));
   }
 
   @ParameterizedTest
@@ -76,7 +79,8 @@ class RunbookPageTest {
     assertContainsAll(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
     assertFalse(own.contains("-Dpage=" + name));
     List<String> printed = own.lines().toList();
-    assertTrue(page(name).lines().filter(line -> !printed.contains(line)).count() < 5, own);
+    assertTrue(
+        pageWithAgent(name).lines().filter(line -> !printed.contains(line)).count() < 5, own);
     for (String bundle : List.of("secured", "cert-manager", "single")) {
       String text = adaptedPage(name, bundle, null);
       assertFalse(
@@ -88,42 +92,6 @@ class RunbookPageTest {
               .toList()
               .toString());
     }
-  }
-
-  @Test
-  void noPageHasCommandForAbsentAgent() throws IOException {
-    ManifestModel cluster = cluster("without-agent");
-    Pattern agentCommand = Pattern.compile(
-        "(?m)(ctl .*exec |^ +--).*(/tmp/(?!provision/|voter|format-anyway)|may-format).*");
-    List<String> found = new ArrayList<>();
-    CaseFiles.readFiles(CaseFiles.repositoryRoot().resolve("docs")).forEach((file, text) -> {
-      String name = file.replace(".md", "");
-      String printed = RunbookPage.isRunbook(name)
-          ? RunbookPage.adaptRunbook(name, text, cluster, Optional.empty())
-          : text;
-      agentCommand
-          .matcher(printed)
-          .results()
-          .forEach(line -> found.add(file + ": " + line.group()));
-    });
-    assertEquals(List.of(), found);
-  }
-
-  @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      power-cut       | without-agent | first read "Without the agent" | elect-leaders
-      power-cut       | smallest      | touch /tmp/elect-leaders       | Omitted
-      rotating-the-ca | without-agent | reset_users() {                | serial=
-      rotating-the-ca | secured       | serial=                        | Omitted
-      status          | without-agent | answers/cpu/kafka-1.txt        | cat /tmp/usage
-      replace-a-disk  | kafka-3.9     | sh /tmp/replicas verify        | may-format
-      """)
-  void omitsOnlyUnavailableCommands(String name, String bundle, String kept, String absent)
-      throws IOException {
-    String text = adaptedPage(name, bundle, null);
-
-    assertContainsAll(text, kept);
-    assertFalse(text.contains(absent), text);
   }
 
   @Test

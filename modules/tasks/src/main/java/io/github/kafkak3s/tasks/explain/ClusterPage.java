@@ -56,10 +56,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
     if (!isRunbook && !(isRulePage() && RunbookPage.hasCommands(text))) {
       return text;
     }
-    List<CommittedManifests> chosen = clusters.get().stream()
-        .filter(each -> environment == null || each.environment().equals(environment))
-        .filter(each -> !each.brokers().isEmpty())
-        .toList();
+    List<CommittedManifests> chosen = select(clusters.get());
     if (environment != null && chosen.isEmpty()) {
       throw new TaskFailureException(
           "kafka-k3s.environment: there is no cluster for the environment " + environment);
@@ -76,6 +73,19 @@ record ClusterPage(BuildModule module, String page, String environment, String p
     return isRunbook
         ? RunbookPage.adaptRunbook(page, text, cluster.bundle(), failed)
         : RunbookPage.adaptCommands(text, cluster.bundle(), failed);
+  }
+
+  /** Returns whether at least one cluster is selected, and all selected clusters have the agent. */
+  boolean allRunAgent(List<CommittedManifests> clusters) {
+    List<CommittedManifests> chosen = select(clusters);
+    return !chosen.isEmpty() && chosen.stream().noneMatch(CommittedManifests::omitsAgent);
+  }
+
+  private List<CommittedManifests> select(List<CommittedManifests> clusters) {
+    return clusters.stream()
+        .filter(each -> environment == null || each.environment().equals(environment))
+        .filter(each -> !each.brokers().isEmpty())
+        .toList();
   }
 
   private boolean isRulePage() {

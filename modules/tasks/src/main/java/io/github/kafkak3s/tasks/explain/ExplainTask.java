@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * parameter of the goal is null if it is not set.
  *
  * @param clusters every kafka.yaml of the build, with its output directory; called only for a page
- *     that shows the names of a cluster
+ *     that depends on the cluster
  */
 public record ExplainTask(
     BuildModule module, String environment, String pod, Supplier<List<Project>> clusters) {
@@ -46,12 +46,16 @@ public record ExplainTask(
 
   private void printPage(String givenName) throws TaskFailureException {
     String name = ManualPages.canonicalName(givenName);
-    String text = Diagrams.replaceWithDescriptions(ManualPages.readPage(name));
+    String mainPage = ManualPages.readPage(name);
+    ClusterPage clusterPage = new ClusterPage(module, name, environment, pod);
+    Optional<String> agentVariant = ManualPages.readAgentVariant(name)
+        .filter(variant -> ManualPages.namesAgentVariant(givenName)
+            || clusterPage.allRunAgent(findClustersOfAllModules()));
+    String text = Diagrams.replaceWithDescriptions(agentVariant.orElse(mainPage));
     printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
             ? GitOpsPage.fillForCurrentBuild(text, module, clusters.get())
-            : new ClusterPage(module, name, environment, pod)
-                .fillInClusterNames(text, this::findClustersOfAllModules));
+            : clusterPage.fillInClusterNames(text, this::findClustersOfAllModules));
   }
 
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */

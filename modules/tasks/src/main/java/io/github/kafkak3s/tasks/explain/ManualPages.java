@@ -2,9 +2,11 @@ package io.github.kafkak3s.tasks.explain;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.lint.RulePages;
+import io.github.kafkak3s.operations.runbook.AgentVariant;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Resolves the page names that {@code explain -Dpage} accepts. */
@@ -27,11 +29,20 @@ final class ManualPages {
 
   private ManualPages() {}
 
-  /** Returns the current name of a page, given its name, its file name or an alias. */
+  /**
+   * Returns the current name of a page, given its name, its file name or an alias. A page in
+   * {@code docs/agent} has the name of its main page.
+   */
   static String canonicalName(String page) {
+    String file = namesAgentVariant(page) ? page.substring(AgentVariant.DIRECTORY.length()) : page;
     String name =
-        page.endsWith(EXTENSION) ? page.substring(0, page.length() - EXTENSION.length()) : page;
+        file.endsWith(EXTENSION) ? file.substring(0, file.length() - EXTENSION.length()) : file;
     return ALIASES.getOrDefault(name, name);
+  }
+
+  /** Returns whether a name such as {@code agent/power-cut} requests the agent's variant. */
+  static boolean namesAgentVariant(String page) {
+    return page.startsWith(AgentVariant.DIRECTORY);
   }
 
   /**
@@ -41,6 +52,11 @@ final class ManualPages {
    */
   static String readPage(String name) throws TaskFailureException {
     return RulePages.readPage(name + EXTENSION).orElseThrow(() -> unknownPageException(name));
+  }
+
+  /** Returns a page's variant for clusters with the agent, if the page has one. */
+  static Optional<String> readAgentVariant(String name) {
+    return AgentVariant.read(name, RulePages::readPage);
   }
 
   /** Returns the sorted names of the pages that the manual's index links to. */

@@ -34,7 +34,8 @@ class DiagramsTest {
   @Test
   void everyDiagramOfTheManualHasDescription() throws TaskFailureException {
     for (String name : ManualPages.names()) {
-      String printed = Diagrams.replaceWithDescriptions(ManualPages.readPage(name));
+      String printed = Diagrams.replaceWithDescriptions(
+          ManualPages.readPage(name) + ManualPages.readAgentVariant(name).orElse(""));
       assertFalse(printed.contains("```mermaid"), name + " has a diagram without accDescr");
     }
   }

@@ -56,6 +56,8 @@ class ManualPagesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "agent, agent",
+    "agent/power-cut.md, power-cut",
     "companions, ecosystem-tools",
     "first-change, quickstart",
     "growing, scaling",
