@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,8 +62,24 @@ class SecurityPropertiesTest {
     assertTrue(findings.get(0).message().contains(reason), findings::toString);
   }
 
+  @Test
+  void checksPoolTogetherWithTheConfigThatItInherits() throws IOException {
+    String versions = "ssl.enabled.protocols: TLSv1.3";
+    assertEquals(1, compile(versions, "ssl.protocol: TLSv1.2").size());
+    assertEquals(
+        1,
+        compile("ssl.cipher.suites: TLS_AES_256_GCM_SHA384", "ssl.enabled.protocols: TLSv1.2")
+            .size());
+    assertEquals(List.of(), compile(versions, "ssl.cipher.suites: TLS_AES_256_GCM_SHA384"));
+  }
+
   private List<Finding> compile(String config) throws IOException {
-    Path file = Files.writeString(directory.resolve("kafka.yaml"), """
+    return compile(config, "");
+  }
+
+  private List<Finding> compile(String config, String poolConfig) throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: kafka}
@@ -70,10 +87,10 @@ class SecurityPropertiesTest {
           version: 4.3.1
           tls: {secret: kafka-tls}
           authentication: scram-sha-512
-          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
+          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}, config: {%s}}}
           listeners: {APPS: {port: 9192, for: clients}}
           config: {%s}
-        """.formatted(config));
+        """.formatted(poolConfig, config));
     Findings findings = new Findings();
     KafkaCompiler.compile(directory, file, findings);
     return findings.sorted();

@@ -42,7 +42,6 @@ record OptionChecks(OptionCatalogue catalogue, List<Listener> listeners, Finding
     Map<String, String> file = NodeOptions.mergeConfigs(config, Map.of());
     for (Map.Entry<String, Option> option : config.entrySet()) {
       checkProperty(option.getKey(), option.getValue(), file);
-      new TlsAlgorithmChecks(file, listeners, findings).check(option.getKey(), option.getValue());
     }
   }
 

@@ -1,11 +1,15 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
+import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +23,7 @@ import javax.net.ssl.TrustManager;
  * definitions accept any text for them, but a broker tries a handshake with itself at startup, and
  * exits if it fails.
  *
- * @param config the properties of the same {@code config} map
+ * @param config the properties of a pool, including those that it inherits
  */
 record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, Findings findings) {
 
@@ -34,7 +38,19 @@ record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, 
   /** The names of {@link SSLContext} that enable TLS 1.2 or later. Java ignores their case. */
   private static final List<String> USABLE_CONTEXTS = List.of(TLS_13, TLS_12, "TLS", "SSL");
 
-  void check(String name, Option option) {
+  /** Checks the effective config of each pool, and reports a problem that pools share once. */
+  static void checkEachPool(KafkaSpec spec, List<Listener> listeners, Findings findings) {
+    Findings ofPools = new Findings();
+    for (Located<PoolSpec> pool : spec.value(KafkaSpec.NODE_POOLS).values()) {
+      Map<String, Option> options = new LinkedHashMap<>(spec.value(KafkaSpec.CONFIG));
+      options.putAll(pool.value().value(PoolSpec.CONFIG));
+      Map<String, String> config = NodeOptions.mergeConfigs(options, Map.of());
+      options.forEach(new TlsAlgorithmChecks(config, listeners, ofPools)::check);
+    }
+    ofPools.sorted().stream().distinct().forEach(findings::add);
+  }
+
+  private void check(String name, Option option) {
     String property = ListenerOption.parse(name).map(ListenerOption::option).orElse(name);
     String prefix = name.substring(0, name.length() - property.length());
     switch (property) {
