@@ -35,9 +35,8 @@ assert bundle.findAll(/(?m)^ +allow billing .*/)*.trim().sort() ==
     ['allow billing read group billing', 'allow billing read topic orders', 'allow billing write topic invoices']
 
 // The last step of the recipe: run, without the grants for tests, reports the requests that no test sends.
-new File(basedir, 'target/empty.yaml').text = ''
 def runLog = new File(basedir, 'run.log')
-def run = startMaven(runLog, 'kafka-k3s:run', '-Dkafka-k3s.testFile=target/empty.yaml', '-Dkafka-k3s.local.reset')
+def run = startMaven(runLog, 'kafka-k3s:run', '-Dkafka-k3s.local.productionAccess', '-Dkafka-k3s.local.reset')
 def awaitLine = { String text ->
   for (int i = 0; i < 900 && run.alive && !runLog.text.contains(text); i++) {
     sleep(200)
