@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.previous.VersionReader;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
@@ -107,8 +108,9 @@ class AgentPartsTest {
       KafkaNode broker = bundle.brokers().get(0);
       int version = Integer.parseInt(
           broker.workload().object().annotations().getOrDefault("kafka-k3s/defaults", "1"));
+      boolean hasAgent = VersionReader.hasAgent(broker.workload().object());
       firstVersions.forEach((part, first) -> assertEquals(
-          version >= first ? Agent.State.ACTIVE : Agent.State.INACTIVE,
+          hasAgent && version >= first ? Agent.State.ACTIVE : Agent.State.INACTIVE,
           broker.agent().stateOf(part),
           part + " in " + bundle.directory()));
     }

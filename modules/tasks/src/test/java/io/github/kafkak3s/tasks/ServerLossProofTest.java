@@ -61,20 +61,39 @@ class ServerLossProofTest {
     assertTrue(ProofText.headlineCaveat(proof).contains("all writes can stop"));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      bootstrap: true                                         | true  | true
+      image: {repository: confluentinc/cp-kafka, tag: 8.3.0}  | true  | true
+      config: {metadata.max.idle.interval.ms: 0}              | true  | false
+      'patches: [{target: {kind: StatefulSet, name: kafka}, patch: [{op: remove, path: /spec/template/spec/dnsConfig}]}]' | false | true
+      """)
+  void proofFollowsSettingsOfUnmodifiedKafka(
+      String field, boolean survivesDns, boolean detectsIsolation) throws IOException {
+    Proof proof = proofOf(compile(3, "agent: false", field), ONE_SERVER);
+    String lines = String.join(" ", ProofText.lines(proof));
+
+    assertEquals(survivesDns, !ProofText.headlineCaveat(proof).contains("all writes can stop"));
+    assertEquals(survivesDns, lines.contains("while DNS is down"), lines);
+    assertEquals(detectsIsolation, lines.contains("also wait for an isolated"), lines);
+  }
+
   @Test
   void singleBrokerNeedsNoCaveat() throws IOException {
     assertEquals("", ProofText.headlineCaveat(proofOf(compile(1), ONE_SERVER)));
   }
 
-  private Bundle compile(int replicas) throws IOException {
-    Path file = Files.writeString(directory.resolve("kafka.yaml"), """
+  private Bundle compile(int replicas, String... fields) throws IOException {
+    Path file = Files.writeString(
+        directory.resolve("kafka.yaml"),
+        """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
         metadata: {name: kafka}
         spec:
           version: 4.3.1
           nodePools: {kafka: {replicas: %s, storage: {size: 10Gi}}}
-        """.formatted(replicas));
+        """.formatted(replicas) + String.join("\n", fields).indent(2));
     return KafkaCompiler.compile(directory, file, new Findings())
         .orElseThrow()
         .bundles()

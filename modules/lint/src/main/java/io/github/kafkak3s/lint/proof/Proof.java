@@ -6,11 +6,13 @@ import io.github.kafkak3s.manifests.kustomize.FileNames;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.InSyncProbe;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.Readiness;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +34,7 @@ import java.util.function.Function;
  * @param controllers the number of controllers
  * @param unknownRolePods the number of pods with unknown roles
  * @param isForAllTopics whether existing topics get the same replication factor as new topics
- * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
+ * @param readiness the weakest readiness of any broker, for which updates and drains wait
  * @param needsManualRecovery whether the agent's elections and restarts are turned off
  * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param exemptions the reason for each topic that the proof leaves out, by the topic's description
@@ -51,7 +53,7 @@ public record Proof(
     int controllers,
     int unknownRolePods,
     boolean isForAllTopics,
-    boolean waitsForReplicas,
+    Readiness readiness,
     boolean needsManualRecovery,
     String jwksUrl,
     Map<String, String> exemptions,
@@ -129,7 +131,10 @@ public record Proof(
         cluster.controllers().size(),
         cluster.nodesWithUnknownRoles().size(),
         bundle.provisionerStateOf(cluster).replicatesAllTopics(),
-        cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
+        cluster.brokers().stream()
+            .map(InSyncProbe::readinessOf)
+            .min(Comparator.naturalOrder())
+            .orElse(Readiness.UNKNOWN),
         needsManualRecovery(cluster),
         findJwksUrl(cluster),
         reader.exemptions(),

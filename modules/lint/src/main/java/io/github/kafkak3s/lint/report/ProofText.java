@@ -7,6 +7,7 @@ import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.PowerCut;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.nodes.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -175,9 +176,16 @@ public final class ProofText {
       addPlannedDowntimeTolerance("an update", update);
       addPlannedDowntimeTolerance("a drain", drain);
     }
-    if (proof.waitsForReplicas()) {
+    if (proof.readiness() != Readiness.UNKNOWN) {
       addWrappedLine(
           "updates and drains wait until the replicas of a restarted broker are in sync");
+    }
+    if (proof.readiness() == Readiness.IN_SYNC_ONCE) {
+      addWrappedLine(
+          "a broker that is isolated, hangs or lags later stays ready, so a drain can stop a second one");
+    } else if (proof.readiness() == Readiness.WHILE_CONNECTED) {
+      addWrappedLine(
+          "they also wait for an isolated or hung broker, but not for one that only lags");
     }
   }
 

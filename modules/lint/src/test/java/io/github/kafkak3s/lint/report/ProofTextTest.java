@@ -9,6 +9,7 @@ import io.github.kafkak3s.lint.proof.K3sDependencies;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
+import io.github.kafkak3s.manifests.nodes.Readiness;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -59,7 +60,7 @@ class ProofTextTest {
         3,
         0,
         false,
-        false,
+        Readiness.UNKNOWN,
         false,
         "",
         Map.of(),
@@ -99,7 +100,7 @@ class ProofTextTest {
         0,
         0,
         false,
-        false,
+        Readiness.UNKNOWN,
         false,
         "",
         Map.of(),
@@ -131,7 +132,7 @@ class ProofTextTest {
             controllers,
             others,
             false,
-            false,
+            Readiness.UNKNOWN,
             false,
             "",
             Map.of(),

@@ -30,6 +30,7 @@ import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
+import io.github.kafkak3s.manifests.nodes.Readiness;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.EnumMap;
@@ -154,7 +155,7 @@ final class SampleReports {
             1,
             0,
             false,
-            false,
+            Readiness.UNKNOWN,
             false,
             "",
             Map.of(),
@@ -170,7 +171,7 @@ final class SampleReports {
             0,
             0,
             false,
-            false,
+            Readiness.UNKNOWN,
             false,
             "",
             Map.of(),

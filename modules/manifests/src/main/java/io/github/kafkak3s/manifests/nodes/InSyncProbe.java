@@ -48,20 +48,24 @@ public final class InSyncProbe {
 
   /** Returns whether the node's readiness probe is a generated probe that waits for replicas. */
   public static boolean isUsedBy(KafkaNode node) {
-    List<String> words = commandOf(node);
-    return isAgentCommand(words)
-        ? !node.agent().isAbsent()
-        : scriptsOf(node).anyMatch(InSyncScript::matches)
-            || scriptChecks(node).contains(Check.REPLICAS);
+    return readinessOf(node) != Readiness.UNKNOWN;
   }
 
-  /** Returns whether the node's readiness probe fails once the node is cut off from the quorum. */
-  public static boolean detectsIsolation(KafkaNode node) {
+  public static Readiness readinessOf(KafkaNode node) {
     List<String> words = commandOf(node);
     if (isAgentCommand(words)) {
-      return !node.agent().isAbsent() && isLiveCommand(words);
+      if (node.agent().isAbsent()) {
+        return Readiness.UNKNOWN;
+      }
+      return isLiveCommand(words) ? Readiness.WHILE_IN_SYNC : Readiness.IN_SYNC_ONCE;
     }
-    return scriptChecks(node).contains(Check.METADATA);
+    List<Check> checks = scriptChecks(node);
+    if (checks.contains(Check.REPLICAS)) {
+      return checks.contains(Check.METADATA) ? Readiness.WHILE_CONNECTED : Readiness.IN_SYNC_ONCE;
+    }
+    return scriptsOf(node).anyMatch(InSyncScript::matches)
+        ? Readiness.IN_SYNC_ONCE
+        : Readiness.UNKNOWN;
   }
 
   private static boolean isLiveCommand(List<String> words) {
