@@ -34,12 +34,7 @@ public final class BackupGuard {
     AWAITING_RESTORE,
     LEDGER_OFFLINE,
     VANISHED,
-    UNFINISHED_RESTORE;
-
-    /** Returns whether this is a failure of the topic, instead of a wait for another program. */
-    boolean needsUser() {
-      return this == VANISHED || this == UNFINISHED_RESTORE;
-    }
+    UNFINISHED_RESTORE
   }
 
   /** A reason with its message. */
