@@ -5,10 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.Manifest;
 import io.github.kafkak3s.compiler.SampleBundles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
+import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,11 +82,16 @@ class FormatScriptTest {
     InitContainer(
         Shell shell, String caseName, String release, String pod, String tool, String program)
         throws IOException {
+      this(shell, SampleBundles.bundle(caseName, release), pod, tool, program);
+    }
+
+    InitContainer(Shell shell, Path bundle, String pod, String tool, String program)
+        throws IOException {
       this.shell = shell;
       this.pod = pod;
       Path location = Files.createDirectories(directory.resolve(pod));
       this.disks = location.resolve("disks");
-      YamlNode data = Manifest.readAll(SampleBundles.bundle(caseName, release)).stream()
+      YamlNode data = Manifest.readAll(bundle).stream()
           .filter(
               manifest -> !manifest.root().textAt("data", pod + ".properties").isEmpty())
           .map(manifest -> manifest.root().at("data"))
@@ -385,6 +397,41 @@ class FormatScriptTest {
     init.assertFormats();
     Files.writeString(answer, "");
     init.assertFormats();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
+  void firstControllerOfScaledUpClusterFormsOnlyOnRequest(Shell shell) throws Exception {
+    Path project = Files.createDirectory(directory.resolve("project"));
+    String single = """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka, namespace: kafka}
+        spec:
+          version: 4.3.1
+          agent: false
+          nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
+        """;
+    String scaled = single.replace("replicas: 1", "replicas: 3");
+    Path bundle = project.resolve("deploy/kafka");
+    for (String commit : List.of(single, scaled + "  bootstrap: false\n", scaled)) {
+      Path file = Files.writeString(project.resolve("kafka.yaml"), commit);
+      Compilation compilation = KafkaCompiler.compile(
+              new SourceFiles(project, file),
+              CommittedBundles.of(bundle.getParent(), "deploy"),
+              CompileOptions.NONE,
+              new Findings())
+          .orElseThrow();
+      CaseFiles.replaceContents(bundle, compilation.bundles().get(0).files());
+    }
+    InitContainer first = new InitContainer(shell, bundle, "kafka-0", "echo \"$@\"", "exit 9");
+
+    assertContains("75 kafka-0 has an empty metadata disk, and waits", first.run());
+    Files.createFile(first.script.resolveSibling("format-anyway"));
+    assertContains("0 format ", first.run());
+    assertContains(
+        "--no-initial-controllers",
+        new InitContainer(shell, bundle, "kafka-1", "echo \"$@\"", "exit 9").run());
   }
 
   @ParameterizedTest
