@@ -3,6 +3,8 @@ package io.github.kafkak3s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.github.kafkak3s.lint.RulePages;
+import io.github.kafkak3s.operations.runbook.AgentVariant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -17,6 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,9 +36,11 @@ class DocumentationLinksTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern HTML_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
-  /** Matches a page's path, and the section title that a message may quote after it. */
-  private static final Pattern PAGE_PATH =
-      Pattern.compile("(?<![\\w/])(docs/[\\w./-]+\\.(?:md|json))(?:,\\s+\\\\?\"([^\"\\\\]+))?");
+  /** Matches a page's path, and the anchor or quoted heading that a message may add. */
+  private static final Pattern PAGE_PATH = Pattern.compile(
+      "(?<![\\w/])(docs/[\\w./-]+\\.(?:md|json))(?:#([\\w-]+)|,\\s+\\\\?\"([^\"\\\\%]+))?");
+
+  private static final Pattern STRING_CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
   private static final Pattern PAGE_OPTION = Pattern.compile("-Dpage=([a-z][a-z0-9/-]*)");
 
@@ -54,6 +59,8 @@ class DocumentationLinksTest {
   void pagesNamedInSourcesAndDocsExist() throws IOException {
     List<Path> files = new ArrayList<>(markdownFiles());
     files.addAll(CaseFiles.mainSources());
+    // The expected output of status also has the headings that messages compute.
+    filesUnder(ROOT).stream().filter(file -> file.endsWith("messages.txt")).forEach(files::add);
     List<String> missing = new ArrayList<>();
     for (Path file : files) {
       missingPages(readLeniently(file))
@@ -82,16 +89,27 @@ class DocumentationLinksTest {
     assertEquals(
         List.of("docs/none.md", "docs/lint.md, \"No such section", "-Dpage=none"),
         missingPages("docs/lint.md docs/none.md docs/lint.md, \"No such section\" -Dpage=none"));
+    assertEquals(
+        List.of("docs/clocks.md#back", "docs/clocks.md, \\\"Backups of old"),
+        missingPages(
+            "docs/clocks.md#backups docs/clocks.md#back docs/clocks.md, \\\"Backups\" + \" of old"));
+  }
+
+  @Test
+  void detectsHeadingThatTheAgentVariantLacks() throws IOException {
+    String citation = "docs/replace-a-disk.md#the-first-controller-of-a-scaled-up-cluster";
+    assertEquals(List.of(citation), missingPages(citation));
   }
 
   private static List<String> brokenLinks(Path page) throws IOException {
     List<String> broken = new ArrayList<>();
-    Matcher link =
-        RELATIVE_LINK.matcher(INLINE_CODE.matcher(readWithoutCodeBlocks(page)).replaceAll(""));
+    Matcher link = RELATIVE_LINK.matcher(
+        INLINE_CODE.matcher(withoutCodeBlocks(readLeniently(page))).replaceAll(""));
     while (link.find()) {
       Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
       String anchor = link.group(2);
-      if (!Files.exists(target) || (anchor != null && !anchors(target).contains(anchor))) {
+      if (!Files.exists(target)
+          || (anchor != null && !anchors(readLeniently(target)).contains(anchor))) {
         broken.add(link.group(1) + (anchor == null ? "" : "#" + anchor));
       }
     }
@@ -100,10 +118,10 @@ class DocumentationLinksTest {
 
   private static List<String> missingPages(String text) throws IOException {
     List<String> missing = new ArrayList<>();
-    Matcher path = PAGE_PATH.matcher(text);
+    Matcher path = PAGE_PATH.matcher(STRING_CONCATENATION.matcher(text).replaceAll(""));
     while (path.find()) {
       Path page = ROOT.resolve(path.group(1));
-      String section = path.group(2);
+      String section = path.group(2) != null ? path.group(2) : path.group(3);
       if (!Files.exists(page) || (section != null && !hasSection(page, section))) {
         missing.add(path.group());
       }
@@ -117,17 +135,17 @@ class DocumentationLinksTest {
     return missing;
   }
 
-  /**
-   * Returns whether any heading of the page contains the title. A partial match is enough, because
-   * messages may shorten a title.
-   */
-  private static boolean hasSection(Path page, String title) throws IOException {
-    return anchors(page).stream().anyMatch(anchor -> anchor.contains(toAnchor(title)));
+  /** Returns whether a page has a heading in each mode in which {@code explain} prints it. */
+  private static boolean hasSection(Path page, String heading) throws IOException {
+    String name = ROOT.resolve("docs").relativize(page).toString().replace(".md", "");
+    return Stream.concat(
+            Stream.of(readLeniently(page)), AgentVariant.read(name, RulePages::readPage).stream())
+        .allMatch(text -> anchors(text).contains(toAnchor(heading)));
   }
 
   /** Returns the anchors that GitHub generates for a page, and the page's explicit anchors. */
-  private static Set<String> anchors(Path page) throws IOException {
-    String text = readWithoutCodeBlocks(page);
+  private static Set<String> anchors(String page) {
+    String text = withoutCodeBlocks(page);
     Set<String> anchors = new HashSet<>();
     Matcher heading = HEADING.matcher(text);
     while (heading.find()) {
@@ -145,8 +163,8 @@ class DocumentationLinksTest {
     return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w\\s-]", "").replaceAll("\\s", "-");
   }
 
-  private static String readWithoutCodeBlocks(Path page) throws IOException {
-    return CODE_BLOCK.matcher(readLeniently(page)).replaceAll("");
+  private static String withoutCodeBlocks(String page) {
+    return CODE_BLOCK.matcher(page).replaceAll("");
   }
 
   /** Reads a file leniently, because some resources are binary. */

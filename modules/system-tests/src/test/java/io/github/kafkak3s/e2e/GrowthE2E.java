@@ -125,7 +125,7 @@ class GrowthE2E {
                   .namespace()
                   .kubectl("logs", "kafka-0", "-c", "format")
                   .contains("waits until the others have a leader"));
-          Runbook page = Runbook.of("docs/replace-a-disk.md");
+          Runbook page = Runbook.withAgent("docs/replace-a-disk.md");
           String state = runRunbookCommands(page.findBlock("quorum-state", "kafka-0", remaining));
           assertTrue(state.matches("(?s).*\"leaderId\":(-1|" + leader + "),.*"), state);
           runRunbookCommands(page.findBlock("touch ", "kafka-1", "kafka-0"));

@@ -49,6 +49,9 @@ public final class InitContainer {
     writeToolScript(
         "kafka-storage.sh",
         machine.buildCommandLine("-Xmx96m", "kafka.tools.StorageTool", List.of()));
+    writeToolScript(
+        "kafka-topics.sh",
+        machine.buildCommandLine("-Xmx96m", "org.apache.kafka.tools.TopicCommand", List.of()));
     Path script = writeFile(
         "format.sh",
         configMap

@@ -95,7 +95,7 @@ public final class UpgradeNotes {
   private void addDiskReplacement() {
     addIf(cluster.detectsBootstrapAutomatically(), """
         A pod with a replaced disk can wait until "each other voter has all metadata".
-        If the other controllers are ready, make the leader append a record (docs/replace-a-disk.md#wait-for-recovery).""");
+        If the other controllers are ready, make the leader append a record (docs/agent/replace-a-disk.md#start-the-pod-on-its-new-disk).""");
     addIf(
         cluster
             .metadataVersion()

@@ -25,6 +25,7 @@ class EverydayTasksTest {
       metadata: {name: bus, namespace: shop}
       spec:
         version: %s
+        agent: false
         nodePools: {bus: {replicas: 1, storage: {size: 10Gi}}}
         tls: {secret: certificates}
         authentication: scram-sha-512

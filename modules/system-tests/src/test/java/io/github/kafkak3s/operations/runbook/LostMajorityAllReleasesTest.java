@@ -104,7 +104,7 @@ class LostMajorityAllReleasesTest {
       Thread.sleep(30_000);
       assertFalse(first.acceptsConnections(9092));
 
-      Runbook page = Runbook.of("docs/replace-a-disk.md");
+      Runbook page = Runbook.withAgent("docs/replace-a-disk.md");
       LoopbackKubectl kubectl = cluster.kubectl();
       Path log =
           Files.writeString(cluster.volumeDirectory("kafka-1").resolveSibling("log"), first.log());

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fills the disks of three unguarded brokers until none runs, and then follows the runbook. */
+/** Fills the disks of three unmodified brokers until none runs, and then follows the runbook. */
 @Requires({Requirement.LINUX, Requirement.TMPFS})
 @Tag("all-releases")
 class FullDisksAllReleasesTest {
@@ -33,6 +33,7 @@ class FullDisksAllReleasesTest {
       metadata: {name: kafka, namespace: kafka}
       spec:
         version: %s
+        agent: false
         nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
         config:
           log.segment.bytes: %s
@@ -127,6 +128,10 @@ class FullDisksAllReleasesTest {
         partition -> partition.inSync().size() == 3);
     // Reading verifies the remaining batches.
     assertEquals(RECORDS, client.consume("orders", "survivors", RECORDS));
+    String logDirectory = cluster.node("kafka-0").dataDirectory().toString();
+    String largest =
+        shell.run(page.findBlock("sh -c 'du -sk", "/var/lib/kafka/data/kraft", logDirectory));
+    assertTrue(largest.endsWith("/orders-0/\n"), largest);
     shell.run(page.findBlock("retention.bytes=", "1073741824", "4194304"));
     // Retention keeps a segment whose removal would leave less than the limit.
     long freeBytes = hasClosedSegments ? 35_000_000 : 20_000_000;

@@ -108,7 +108,8 @@ public record DiskDeletion(StatusContext context) {
     String warning = "do not let a broker start with an empty disk now. Kafka can elect it, and"
         + " the other brokers then erase their replicas";
     if (context.isAgentOff()) {
-      return Help.sentences(warning, "first follow docs/power-cut.md, \"Without the agent\"");
+      return Help.sentences(
+          warning, "first follow docs/power-cut.md, \"If partitions stay offline\"");
     }
     if (committed.protectsNewDisks()) {
       List<String> unprotected = context.podNames(

@@ -12,7 +12,7 @@ record ManualFormat(StatusContext context) {
           "keep \"bootstrap: false\", because controllers with empty disks can erase the cluster metadata",
           "start every controller that still has its disk, and run the status goal again",
           new Advice(context).restoreLostCluster(),
-          "if most controllers have lost their disks, follow docs/replace-a-disk.md, \"Without the agent\"");
+          "if most controllers have lost their disks, follow docs/replace-a-disk.md, \"If two of three controllers have lost their disks\"");
     }
     if (context.committed().isBrokerPod(pod.name()) && mayEraseReplicas()) {
       return Help.lines(
@@ -22,7 +22,7 @@ record ManualFormat(StatusContext context) {
     return Help.lines(
         "keep \"bootstrap: false\", and let only one controller at a time format its disk",
         new Advice(context).edit("set \"reformat: [" + pod.name() + "]\""),
-        "remove \"reformat\" once the pod is ready (docs/replace-a-disk.md, \"Without the agent\")");
+        "remove \"reformat\" once the pod is ready (docs/replace-a-disk.md, \"Start the pod on its new disk\")");
   }
 
   private boolean mayEraseReplicas() {

@@ -73,7 +73,7 @@ public record ReplicaRepair(StatusContext context) {
 
   private String manualRepair() {
     return "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"%s\""
-        .formatted(context.isAgentOff() ? "Without the agent" : "Older bundles");
+        .formatted(context.isAgentOff() ? "Repair a replica" : "Older bundles");
   }
 
   /** The commands need an agent beside every replica. */
