@@ -54,9 +54,10 @@ class ImportModeTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      3 | replicas: 3                                 | {durability: {nodeFailures: 1}, writes: {nodeFailures: 1}}
-      3 | replicas: 1                                 | unset
-      1 | replicas: 1                                 | unset
+      3 | replicas: 3                                   | {durability: {nodeFailures: 1}, writes: {nodeFailures: 1}}
+      3 | replicas: 3, config: {min.insync.replicas: 1} | {writes: {nodeFailures: 1}}
+      3 | replicas: 1                                   | unset
+      1 | replicas: 1                                   | unset
       """)
   void statesOnlyProvedGuarantees(int nodes, String topic, String expected) throws IOException {
     ImportedTree tree =
