@@ -33,7 +33,8 @@ public final class NetworkFilesystem implements TemplateRule {
               .related(directory.property().keyLocation(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline. The broker exits if it has no other log directory")
-              .help("put the log directory on a block device or a local disk, with a new PVC")
+              .help(
+                  "put the log directory on a block device or a local disk, with a new PVC (docs/replace-a-disk.md)")
               .editsIf(
                   node.workload().object().hasKind("StatefulSet"), ImmutableField.CLAIM_TEMPLATES)
               .movesData()
