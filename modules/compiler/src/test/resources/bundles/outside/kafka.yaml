@@ -4,7 +4,7 @@ metadata: {name: kafka}
 spec:
   version: 4.3.1
   nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
-  tls: {certManager: {issuer: internal-ca}}
+  tls: {certManager: {issuer: internal-ca, duration: 720h}}
   authentication: scram-sha-512
   listeners:
     LAN: {port: 9097, for: clients, expose: {type: LoadBalancer, host: k3s.lan, port: 9092}}

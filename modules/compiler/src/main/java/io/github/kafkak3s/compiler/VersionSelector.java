@@ -52,6 +52,12 @@ final class VersionSelector {
   RenderedCluster render() {
     boolean hasAgent = file.spec().value(KafkaSpec.AGENT);
     versions = previous.versions().orElseGet(this::versionsOfNewBundle).withAgent(hasAgent);
+    boolean formsNow = versions.initialLevel() != versions.level()
+        && previous.state().mayBeUnformed()
+        && file.spec().value(KafkaSpec.BOOTSTRAP);
+    if (formsNow) {
+      versions = Upgrades.asUnformed(versions);
+    }
     Level previousLevel = versions.level();
     boolean preparesCommit = options.upgrade() != UpgradeScope.NONE;
     if (preparesCommit && mayUpgradePrograms()) {
@@ -75,12 +81,18 @@ final class VersionSelector {
     } else if (preparesCommit) {
       rendering.notes().addAll(DefaultRetention.derivedRetentionNotes(cluster()));
     }
+    if (formsNow) {
+      rendering
+          .notes()
+          .add(
+              "bootstrap is true for the first time, so the cluster gets the defaults of a new cluster, which sync writes and limit the size of partitions");
+    }
     return rendering;
   }
 
   /**
-   * A cluster with {@code bootstrap: false} has records, so it gets no default that could delete
-   * them.
+   * A cluster with {@code bootstrap: false} may have records, so it gets no default that could
+   * delete them. If the user later turns {@code bootstrap} on, the cluster was new after all.
    */
   private OutputVersions versionsOfNewBundle() {
     return file.spec().value(KafkaSpec.BOOTSTRAP)

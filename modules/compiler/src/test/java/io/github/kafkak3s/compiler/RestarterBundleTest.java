@@ -28,6 +28,12 @@ class RestarterBundleTest {
         voters: {roles: [controller], replicas: 3, firstNodeId: 0, storage: {size: 9Gi}}
       """;
   private static final String ON = "restarter: true\n";
+  private static final String TLS = """
+      tls: {secret: kafka-tls}
+      authentication: scram-sha-512
+      listeners:
+        EXTERNAL: {port: 9097, for: clients, tls: {secret: public}, expose: {type: NodePort, host: kafka.example.org, port: 31000}}
+      """;
   private static final String DEPLOYMENT = "kafka-restarter-deployment.yaml";
   private static final String BROKERS = "kafka-brokers-statefulset.yaml";
   private static final String VOTERS = "kafka-voters-statefulset.yaml";
@@ -67,6 +73,34 @@ class RestarterBundleTest {
     assertEquals(
         List.of(Map.of("kind", "ServiceAccount", "name", "kafka-restarter", "namespace", "kafka")),
         valueAt(files, "kafka-restarter-rolebinding.yaml", "subjects"));
+  }
+
+  @Test
+  void watchesEveryCertificateWithoutItsKey() {
+    Map<String, String> files = compile(POOLS + ON + TLS + "agent: false\n");
+
+    YamlNode pod = parse(files, DEPLOYMENT).at("spec", "template", "spec");
+    assertEquals("""
+        kafka-brokers 9094 /etc/kafka-k3s-certificates/kafka-tls
+        kafka-brokers 9097 /etc/kafka-k3s-certificates/public kafka.example.org
+        kafka-voters 9096 /etc/kafka-k3s-certificates/kafka-tls""", pod.textAt("containers", "0", "env", "0", "value"));
+    List<List<String>> keys = pod.itemsAt("volumes").stream()
+        .filter(volume -> volume.at("secret") != null)
+        .map(volume -> volume.itemsAt("secret", "items").stream()
+            .map(item -> item.textAt("key"))
+            .toList())
+        .toList();
+    assertEquals(List.of(List.of("ca.crt", "tls.crt"), List.of("ca.crt", "tls.crt")), keys);
+    assertFalse(files.get("kafka/kafka-restarter-role.yaml").contains("secrets"));
+    assertTrue(files.get("kafka/kafka-networkpolicy.yaml").contains("kafka-k3s/restarter"));
+  }
+
+  @Test
+  void leavesCertificatesToTheAgent() {
+    Map<String, String> files = compile(POOLS + ON + TLS);
+
+    assertFalse(files.get("kafka/" + DEPLOYMENT).contains("secret"));
+    assertFalse(files.get("kafka/kafka-networkpolicy.yaml").contains("kafka-k3s/restarter"));
   }
 
   @Test

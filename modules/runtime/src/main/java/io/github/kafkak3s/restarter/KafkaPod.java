@@ -42,6 +42,19 @@ final class KafkaPod {
     return pod.at("/metadata/resourceVersion").asText();
   }
 
+  String statefulSetName() {
+    return statefulSet.at("/metadata/name").asText();
+  }
+
+  String address() {
+    return pod.at("/status/podIP").asText();
+  }
+
+  /** Returns a value that changes whenever Kafka starts again. */
+  String processId() {
+    return uid() + "/" + kafkaContainer().path("restartCount").asInt();
+  }
+
   boolean isBroker() {
     return statefulSet.at("/spec/template/metadata/labels").has("kafka-k3s/broker");
   }
@@ -85,7 +98,7 @@ final class KafkaPod {
   }
 
   boolean isInSamePoolAs(KafkaPod other) {
-    return statefulSet.at("/metadata/name").equals(other.statefulSet.at("/metadata/name"));
+    return statefulSetName().equals(other.statefulSetName());
   }
 
   /** Returns whether the pod has ever been ready, which shows that its revision can work. */

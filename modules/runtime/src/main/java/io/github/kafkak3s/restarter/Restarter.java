@@ -34,6 +34,7 @@ public final class Restarter {
 
   private final KubernetesApi api;
   private final Map<String, String> rollouts;
+  private final CertificateRenewals renewals;
   private final Path statusFile;
   private final PrintStream log;
   private String status = "";
@@ -44,16 +45,23 @@ public final class Restarter {
    *
    * @param rollouts the expected rollout annotation by StatefulSet name, in restart order
    */
-  Restarter(KubernetesApi api, Map<String, String> rollouts, Path statusFile, PrintStream log) {
+  Restarter(
+      KubernetesApi api,
+      Map<String, String> rollouts,
+      List<WatchedSecret> secrets,
+      Path statusFile,
+      PrintStream log) {
     this.api = api;
     this.rollouts = rollouts;
+    this.renewals = new CertificateRenewals(secrets, this::logAboveStatus);
     this.statusFile = statusFile;
     this.log = log;
   }
 
   /**
    * Runs until the pod is stopped. The environment variables {@code JOB_SELECTOR} and
-   * {@code BROKER_PVCS} turn on the check for {@link StuckJobs}.
+   * {@code BROKER_PVCS} turn on the check for {@link StuckJobs}, and {@code TLS_SECRETS} lists each
+   * {@link WatchedSecret}.
    *
    * @param arguments the status file, then {@code <StatefulSet>=<rollout annotation>} for each pool
    */
@@ -71,7 +79,9 @@ public final class Restarter {
     // This constructor adds the brackets that an IPv6 address needs.
     URI server = new URI("https", null, host, port, null, null, null);
     KubernetesApi api = new KubernetesApi(server, SERVICE_ACCOUNT);
-    Restarter restarter = new Restarter(api, rollouts, Path.of(arguments[0]), System.out);
+    List<WatchedSecret> secrets =
+        WatchedSecret.parseAll(System.getenv().getOrDefault("TLS_SECRETS", ""));
+    Restarter restarter = new Restarter(api, rollouts, secrets, Path.of(arguments[0]), System.out);
     Optional<StuckJobs> jobs = Optional.ofNullable(System.getenv("JOB_SELECTOR"))
         .map(selector -> new StuckJobs(
             api,
@@ -117,6 +127,13 @@ public final class Restarter {
         String pod = name + "-" + ordinal;
         pods.add(new KafkaPod(pod, api.getPod(pod), set, now));
       }
+    }
+    // An update loads the certificates as well.
+    Optional<UpdateStep> renewal =
+        pods.stream().anyMatch(KafkaPod::isOutdated) ? Optional.empty() : renewals.nextStep(pods);
+    if (renewal.isPresent()) {
+      hasFinished = false;
+      return carryOut(renewal.get());
     }
     // A pod that fails after the update has finished is not a concern of the restarter.
     hasFinished = pods.stream().noneMatch(KafkaPod::isOutdated)

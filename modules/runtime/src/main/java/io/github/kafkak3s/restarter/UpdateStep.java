@@ -57,10 +57,37 @@ final class UpdateStep {
       return delete(
           stalled, "no broker has been ready for " + STALL_TIMEOUT.toMinutes() + " minutes");
     }
-    String blockers = unavailable.stream()
+    return waitFor(describeBlockers(unavailable), outdated);
+  }
+
+  /**
+   * Chooses the next step that loads a renewed certificate. It only ever evicts a pod, and only
+   * while all other pods are available, so a Secret that Kafka cannot use stops one pod at most.
+   *
+   * @param stale the pods with an old certificate, in restart order
+   */
+  static UpdateStep renew(List<KafkaPod> pods, List<KafkaPod> stale) {
+    List<KafkaPod> unavailable = filter(pods, pod -> !pod.isAvailable());
+    for (KafkaPod pod : stale) {
+      if (unavailable.isEmpty() || unavailable.equals(List.of(pod))) {
+        return new UpdateStep(
+            List.of(),
+            Optional.of(pod),
+            "Evicted " + pod.name() + " to load a renewed certificate.");
+      }
+    }
+    return waitFor(
+        describeBlockers(unavailable) + " Pods with an old certificate: " + namesOf(stale) + ".");
+  }
+
+  private static String describeBlockers(List<KafkaPod> unavailable) {
+    return unavailable.stream()
         .map(pod -> "Waiting for " + pod.name() + ", which " + pod.reasonUnavailable() + ".")
         .collect(joining(" "));
-    return waitFor(blockers, outdated);
+  }
+
+  static UpdateStep waitFor(String message) {
+    return new UpdateStep(List.of(), Optional.empty(), message);
   }
 
   private static UpdateStep evictUnlessCrashing(KafkaPod pod, List<KafkaPod> pods) {
@@ -76,9 +103,7 @@ final class UpdateStep {
   }
 
   private static UpdateStep waitFor(String blockers, List<KafkaPod> outdated) {
-    return new UpdateStep(
-        List.of(),
-        Optional.empty(),
+    return waitFor(
         outdated.isEmpty() ? blockers : blockers + " Outdated pods: " + namesOf(outdated) + ".");
   }
 

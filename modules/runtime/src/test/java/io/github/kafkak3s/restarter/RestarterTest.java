@@ -85,6 +85,7 @@ class RestarterTest {
     restarter = new Restarter(
         new KubernetesApi(address, directory),
         Map.of("kafka", ClusterObjects.ROLLOUT),
+        List.of(),
         directory.resolve("status"),
         new PrintStream(log, true, UTF_8));
     jobs = new StuckJobs(

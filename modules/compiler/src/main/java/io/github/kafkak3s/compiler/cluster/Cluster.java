@@ -221,6 +221,12 @@ public record Cluster(
     return versions.has(Feature.SPACE_GUARD) && spec.value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
   }
 
+  /** Returns whether an external listener presents a certificate of its own. */
+  public boolean hasListenerCertificate() {
+    return listeners.stream()
+        .anyMatch(listener -> listener.exposure().flatMap(Exposure::certificate).isPresent());
+  }
+
   /** Returns whether Kafka has certificates, and loads renewed ones without a restart. */
   public boolean reloadsCertificates() {
     return security.isPresent() && has(Feature.CERTIFICATE_RELOAD);

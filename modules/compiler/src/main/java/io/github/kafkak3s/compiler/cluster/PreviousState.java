@@ -6,18 +6,21 @@ import java.util.List;
  * The state of the running cluster, as its previous bundle records it.
  *
  * @param agentConfigMaps the names of the ConfigMaps for {@code node.jar}, which pods may mount
+ * @param mayBeUnformed whether no bundle has allowed the cluster to form yet
  */
 public record PreviousState(
     CommittedQuorumState quorum,
     CommittedPlacement placement,
     TopicHistory topics,
     List<String> agentConfigMaps,
-    AgentUse agentUse) {
+    AgentUse agentUse,
+    boolean mayBeUnformed) {
   /** The state of a cluster that has no bundle yet. */
   public static final PreviousState NONE = new PreviousState(
       CommittedQuorumState.NONE,
       CommittedPlacement.NONE,
       TopicHistory.NONE,
       List.of(),
-      AgentUse.NOT_RECORDED);
+      AgentUse.NOT_RECORDED,
+      true);
 }

@@ -25,8 +25,10 @@ public record Security(
    * @param group the API group, {@code cert-manager.io} unless the issuer is external
    * @param kind {@code Issuer}, {@code ClusterIssuer} or an external issuer's kind
    * @param name the issuer's name
+   * @param duration the lifetime to request for the brokers' certificate, as the API server stores
+   *     it
    */
-  public record Issuer(String group, String kind, String name) {
+  public record Issuer(String group, String kind, String name, Optional<String> duration) {
     /** Returns whether the issuer can only issue certificates in its own namespace. */
     public boolean isNamespaced() {
       return !kind.contains("Cluster");

@@ -25,6 +25,7 @@ import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kubernetes.Durations;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -216,7 +217,10 @@ final class SecurityResolver {
           "set \"kind\" to Issuer or ClusterIssuer. For an external issuer, also set \"group\" to its API group");
     }
     return new Security.Issuer(
-        issuer.value(TlsSpec.CertManager.GROUP), kind, issuer.value(TlsSpec.CertManager.ISSUER));
+        issuer.value(TlsSpec.CertManager.GROUP),
+        kind,
+        issuer.value(TlsSpec.CertManager.ISSUER),
+        issuer.optionalValue(TlsSpec.CertManager.DURATION).flatMap(Durations::toCanonicalForm));
   }
 
   /**

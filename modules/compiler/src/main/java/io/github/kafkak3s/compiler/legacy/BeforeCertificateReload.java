@@ -58,7 +58,9 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
     if (object.getKind().equals("Certificate")) {
       GenericObject certificate = (GenericObject) object;
       Map<String, Object> spec = new LinkedHashMap<>(certificate.getSpec());
-      spec.putAll(CertificateRenderer.LONG_LIFETIME);
+      if (!spec.containsKey("duration")) {
+        spec.putAll(CertificateRenderer.LONG_LIFETIME);
+      }
       certificate.setSpec(spec);
     } else if (object.getKind().equals("PrometheusRule")) {
       String alerts = MonitoringRenderer.readTemplate("alerts.yaml")

@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.cluster.PreviousState;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
+import io.github.kafkak3s.compiler.render.VersionAnnotations;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.version.BundledProgram;
@@ -75,7 +76,10 @@ public record PreviousBundle(
             new Memoized<>(() -> readParentTopics(committed, directory)),
             committed::isReverting),
         agentConfigMaps(file, files),
-        readAgentUse(sets, configMaps));
+        readAgentUse(sets, configMaps),
+        sets.stream()
+            .allMatch(set ->
+                BundleFiles.annotationOf(set, VersionAnnotations.ASSUMED_FORMED).isPresent()));
     // A move to another namespace creates a new cluster, which has not been scaled up.
     if (state.quorum().isScaledUp() && !isInNamespaceOf(file, files)) {
       state = PreviousState.NONE;

@@ -7,6 +7,7 @@ import io.github.kafkak3s.manifests.bundle.CanonicalOrder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Renders cert-manager Certificates. If Kafka reloads them, cert-manager and the issuer choose
@@ -30,7 +31,10 @@ public final class CertificateRenderer {
     // The certificate also needs "client auth", because Kafka nodes connect to each other as
     // clients.
     spec.put("usages", List.of("server auth", "client auth"));
-    if (!cluster.reloadsCertificates()) {
+    Optional<String> duration = security.issuer().flatMap(Security.Issuer::duration);
+    if (duration.isPresent()) {
+      spec.put("duration", duration.get());
+    } else if (!cluster.reloadsCertificates()) {
       spec.putAll(LONG_LIFETIME);
     }
     return render(cluster, security, security.secretName(), cluster.name(), spec);

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders the metrics exporter: an OpenTelemetry Collector that queries partition and consumer
@@ -158,11 +160,23 @@ public final class ExporterRenderer {
       text.append(SASL_CONFIG_TEMPLATE.formatted(Metrics.EXPORTER_USER, PASSWORD_ENV_VAR));
     }
     if (checksCertificates) {
-      text.append(TLS_CHECK_RECEIVER.formatted(cluster.brokers().stream()
-          .map(broker -> "{endpoint: \"" + broker.host() + ":" + listener.port() + "\"}")
-          .collect(Collectors.joining(", "))));
+      text.append(TLS_CHECK_RECEIVER.formatted(tlsCheckTargets(cluster, listener)));
     }
     return text.toString();
+  }
+
+  /**
+   * Returns one listener of each broker for the cluster's certificate, and every listener with its
+   * own.
+   */
+  private static String tlsCheckTargets(Cluster cluster, Listener clients) {
+    Stream<Listener> others = cluster.listeners().stream()
+        .filter(listener -> cluster.has(Feature.LISTENER_CERTIFICATE_ALERT))
+        .filter(listener -> listener.exposure().flatMap(Exposure::certificate).isPresent());
+    return Stream.concat(Stream.of(clients), others)
+        .flatMap(listener -> cluster.brokers().stream()
+            .map(broker -> "{endpoint: \"" + broker.host() + ":" + listener.port() + "\"}"))
+        .collect(Collectors.joining(", "));
   }
 
   private static void appendTlsFileSetting(StringBuilder text, String option, String name) {

@@ -23,6 +23,11 @@ public final class JarConfigMapRenderer {
       "\nSource, permissions and how to verify the SHA-256:"
           + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";
 
+  private static final String RELEASED_RESTARTER_HEADER = """
+      restarter.jar calls the Kubernetes API, and does not connect to Kafka. It can:
+      - evict or delete outdated Kafka pods
+      - delete backup Jobs that cannot start""";
+
   private JarConfigMapRenderer() {}
 
   public static String configMapName(Cluster cluster, BundledProgram program) {
@@ -149,6 +154,10 @@ public final class JarConfigMapRenderer {
   }
 
   private static Optional<String> describe(String jar, OutputVersions versions) {
+    if (jar.equals(BundledProgram.RESTARTER.fileName())
+        && versions.predates(Feature.RENEWAL_RESTARTS)) {
+      return Optional.of(RELEASED_RESTARTER_HEADER);
+    }
     for (BundledProgram program : BundledProgram.values()) {
       if (jar.startsWith(program.packageName())) {
         String text = "%s %s. It can:\n- %s"

@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Resources;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The objects for the Prometheus Operator and Grafana: a PodMonitor, alerts and a dashboard. */
 public final class MonitoringRenderer {
@@ -51,7 +53,8 @@ public final class MonitoringRenderer {
             + (cluster.has(Feature.AGENT_HEALTH) ? readTemplate("agent-alerts.yaml") : "")
             + (cluster.has(Feature.TRAFFIC_METRICS) ? readTemplate("traffic-alerts.yaml") : "")
             + (cluster.has(Feature.DEAD_THREAD_ALERT) ? readTemplate("dead-thread-alert.yaml") : "")
-            + provisionerAlerts(cluster),
+            + provisionerAlerts(cluster)
+            + nodeDiskAlerts(cluster),
         cluster);
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
@@ -70,10 +73,31 @@ public final class MonitoringRenderer {
   }
 
   private static String certificateAlert(Cluster cluster) {
-    return readTemplate(
-        cluster.versions().allows(Feature.CERTIFICATE_RELOAD)
-            ? "certificate-alert.yaml"
-            : "certificate-restart-alert.yaml");
+    if (!cluster.versions().allows(Feature.CERTIFICATE_RELOAD)
+        && !new RenewalWatch(cluster).isEnabled()) {
+      return readTemplate("certificate-restart-alert.yaml");
+    }
+    boolean isReleased =
+        cluster.versions().hasAgent() && !cluster.has(Feature.LISTENER_CERTIFICATE_ALERT);
+    return readTemplate(isReleased ? "certificate-alert.yaml" : "listener-certificate-alert.yaml");
+  }
+
+  /** Returns the disk alerts of pods that report no metrics, for lack of the agent. */
+  private static String nodeDiskAlerts(Cluster cluster) {
+    if (!cluster.has(Feature.NODE_DISK_ALERTS)) {
+      return "";
+    }
+    String pods =
+        cluster.nodes().stream().map(ClusterNode::podName).collect(Collectors.joining("|"));
+    String templates = cluster.pools().stream()
+        .flatMap(pool -> pool.storage().pvcTemplateNames().stream())
+        .distinct()
+        .collect(Collectors.joining("|"));
+    return readTemplate("node-disk-alerts.yaml")
+        .replace("@namespace@", cluster.namespace())
+        .replace("@pods@", pods)
+        .replace("@pvcs@", "(?:%s)-(%s)".formatted(templates, pods))
+        .replace("@nodes@", Integer.toString(cluster.nodes().size()));
   }
 
   private static String usageAlerts(Cluster cluster) {

@@ -61,6 +61,13 @@ public final class NetworkPolicyRenderer {
           List.of(podSelectorPeer(Labels.helperSelector(cluster, Labels.BACKUP_LABEL))),
           List.of(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()))));
     }
+    List<Integer> watched = new RenewalWatch(cluster).internalPorts();
+    if (!watched.isEmpty()) {
+      // The restarter reads the certificates. Without a key, it cannot complete a handshake.
+      rules.add(new NetworkPolicyIngressRule(
+          List.of(podSelectorPeer(Labels.helperSelector(cluster, Labels.RESTARTER_LABEL))),
+          watched.stream().map(NetworkPolicyRenderer::tcpPort).toList()));
+    }
     rules.add(new NetworkPolicyIngressRule(
         clientPeers(cluster, nodes), listenerPortsFor(cluster, Listener.Purpose.CLIENTS)));
     List<NetworkPolicyPort> external = listenerPortsFor(cluster, Listener.Purpose.EXTERNAL);

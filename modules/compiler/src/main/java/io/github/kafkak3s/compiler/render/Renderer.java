@@ -287,7 +287,7 @@ public final class Renderer {
       ObjectOrigin origin, String owner, String patchTarget, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
     FluxSubstitutionOptOut.disableSubstitutionIfNeeded(tree);
-    VersionAnnotations.addTo(tree, cluster.versions());
+    VersionAnnotations.addTo(tree, cluster);
     if (cluster.spec().value(KafkaSpec.STOPPED)) {
       StoppedClusterScaler.scaleToZero(tree);
     }

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
@@ -13,6 +15,7 @@ import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
+import io.github.kafkak3s.manifests.nodes.RenewalRestarts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,9 +118,11 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
     SchedulingRenderer.applyPodFields(
         PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     pod.setContainers(List.of(renderContainer()));
-    pod.setVolumes(List.of(
+    List<Volume> volumes = new ArrayList<>(List.of(
         JarConfigMapRenderer.renderVolume(cluster, BundledProgram.RESTARTER),
         Volumes.emptyDirVolume("tmp", "16Mi")));
+    volumes.addAll(new RenewalWatch(cluster).volumes());
+    pod.setVolumes(volumes);
     return pod;
   }
 
@@ -142,16 +147,12 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
             .thenComparing(Pool::name))
         .map(pool -> pool.objectName() + "=" + rollouts.get(pool.objectName()))
         .toList());
-    if (cluster.restarterDeletesStuckJobs()) {
-      String selector =
-          KafkaCluster.CLUSTER_NAME_LABEL + "=" + cluster.name() + "," + Labels.BACKUP_LABEL;
-      container.setEnv(List.of(
-          new EnvVar("JOB_SELECTOR", selector, null),
-          new EnvVar("BROKER_PVCS", String.join(",", brokerPvcs()), null)));
-    }
-    container.setVolumeMounts(List.of(
+    container.setEnv(renderEnv());
+    List<VolumeMount> mounts = new ArrayList<>(List.of(
         Volumes.readOnlyMount("program", MountPaths.PROVISIONER_JAR_DIRECTORY),
         Volumes.createMount("tmp", MountPaths.TMP)));
+    mounts.addAll(new RenewalWatch(cluster).mounts());
+    container.setVolumeMounts(mounts);
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "96Mi"),
         Pool.helperLimits(cluster.pools(), "500m", "160Mi")));
@@ -160,5 +161,20 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
     probe.setExec(new ExecAction(List.of("/bin/sh", "-c", PROBE_SCRIPT)));
     container.setReadinessProbe(Probes.applyTimings(probe, 5, 10, 2));
     return container;
+  }
+
+  private List<EnvVar> renderEnv() {
+    List<EnvVar> variables = new ArrayList<>();
+    if (cluster.restarterDeletesStuckJobs()) {
+      String selector =
+          KafkaCluster.CLUSTER_NAME_LABEL + "=" + cluster.name() + "," + Labels.BACKUP_LABEL;
+      variables.add(new EnvVar("JOB_SELECTOR", selector, null));
+      variables.add(new EnvVar("BROKER_PVCS", String.join(",", brokerPvcs()), null));
+    }
+    RenewalWatch renewals = new RenewalWatch(cluster);
+    if (renewals.isEnabled()) {
+      variables.add(new EnvVar(RenewalRestarts.VARIABLE, renewals.describeTargets(), null));
+    }
+    return variables;
   }
 }

@@ -1,7 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Level;
 import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
@@ -20,6 +22,9 @@ public final class VersionAnnotations {
 
   public static final String FORMED_WITH = "kafka-k3s/formed-with-defaults";
 
+  /** On the StatefulSets of a cluster whose bundles have all had {@code bootstrap: false}. */
+  public static final String ASSUMED_FORMED = "kafka-k3s/assumed-formed";
+
   /** On the StatefulSets of a cluster without the agent, with the value {@code false}. */
   public static final String AGENT = "kafka-k3s/agent";
 
@@ -35,11 +40,15 @@ public final class VersionAnnotations {
   private VersionAnnotations() {}
 
   /** Adds the annotations that belong on an already patched object. */
-  static void addTo(Map<String, Object> object, OutputVersions versions) {
+  static void addTo(Map<String, Object> object, Cluster cluster) {
+    OutputVersions versions = cluster.versions();
     if (versions.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
       add(object, DEFAULTS, versions.level());
       if (versions.initialLevel() != versions.level()) {
         add(object, FORMED_WITH, versions.initialLevel());
+      }
+      if (isAssumedFormed(cluster)) {
+        Annotations.addIfAbsent(object, ASSUMED_FORMED, "true");
       }
       if (!versions.hasAgent()) {
         Annotations.addIfAbsent(object, AGENT, "false");
@@ -55,6 +64,17 @@ public final class VersionAnnotations {
         add(object, PROGRAM, versions.ofJars(program));
       }
     }
+  }
+
+  /**
+   * Reused disks show that a cluster has formed, whereas a {@code bootstrap: false} may be
+   * inherited or copied.
+   */
+  private static boolean isAssumedFormed(Cluster cluster) {
+    return cluster.has(Feature.ASSUMED_FORMATION)
+        && cluster.previous().mayBeUnformed()
+        && cluster.versions().initialLevel() == Level.INITIAL
+        && cluster.spec().existingLogDir().isEmpty();
   }
 
   private static void add(Map<String, Object> object, String key, Version version) {

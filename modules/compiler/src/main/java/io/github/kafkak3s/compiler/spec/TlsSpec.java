@@ -62,6 +62,14 @@ public final class TlsSpec extends SpecSection<TlsSpec> {
         "cert-manager.io",
         "The API group of an external issuer, such as `certmanager.step.sm` for step-ca.");
 
+    public static final Field<CertManager, String> DURATION = SECTION_TYPE.optional(
+        "duration",
+        ValueTypes.text("a number of hours, such as 2160h", "[1-9][0-9]{0,5}h"),
+        "ten years with `agent: false`; otherwise cert-manager's 90 days",
+        "The lifetime to request for the broker certificate, such as `24h`. Set it if the issuer rejects"
+            + " the default. Without the agent, each renewal"
+            + " needs a restart, which the `restarter` performs.");
+
     private CertManager(ParsedEntries values) {
       super(values);
     }

@@ -24,9 +24,9 @@ public final class BootstrapCheck {
       findings.add(
           TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP,
           bootstrap.location(),
-          "%s is new, but bootstrap is false. Controllers with empty disks would wait forever for a running cluster"
+          "%s is new, but bootstrap is false. Controllers with empty disks would wait forever for a running cluster. A running cluster gets neither the syncing nor the size limits of a new cluster"
               .formatted(directory),
-          "if the cluster is already running, keep bootstrap: false, which protects its records. For a new cluster, set bootstrap: true");
+          "if the cluster is already running, keep bootstrap: false, which protects its records. For a new cluster, set bootstrap: true, and generate again");
     }
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.upgrade;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
+import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;
@@ -122,6 +123,16 @@ public record OutdatedParts(Cluster cluster) {
             && PodSpecFields.provisionerSchedulingFields(cluster.spec()).containsKey("tolerations");
       case CERTIFICATE_RELOAD -> cluster.security().isPresent();
       case AGGREGATED_CERTIFICATE_ALERT -> cluster.security().isPresent() && cluster.hasExporter();
+      case LISTENER_CERTIFICATE_ALERT -> cluster.hasExporter() && cluster.hasListenerCertificate();
+      case NODE_DISK_ALERTS ->
+        cluster
+            .metrics()
+            .filter(metrics -> metrics.spec().value(MetricsSpec.ALERTS))
+            .isPresent();
+      case RENEWAL_RESTARTS ->
+        cluster.hasRestarter()
+            && cluster.security().isPresent()
+            && !cluster.versions().hasAgent();
       case POLICY_KEEPS_VOLUMES_BOUND -> cluster.hasAdmissionPolicy();
       case CONTINUOUS_PROVISIONER, MANUAL_LOCKOUTS, DECLARED_RESTRICTIONS -> cluster.managesUsers();
       case MATCHED_REPLICAS -> cluster.brokers().size() > 1;
@@ -159,6 +170,7 @@ public record OutdatedParts(Cluster cluster) {
           BOUNDED_COMPACTION,
           EXIT_ON_OUT_OF_MEMORY,
           ALERT_LABELS,
+          ASSUMED_FORMATION,
           DEAD_THREAD_ALERT,
           QUIET_ACL_REQUESTS,
           OPTIONAL_AGENT,

@@ -44,8 +44,9 @@ public enum BundledProgram {
   RESTARTER(
       "restarter",
       Part.RESTARTER,
-      "calls the Kubernetes API, and does not connect to Kafka",
+      "calls the Kubernetes API, and has no Kafka credentials",
       "evict or delete outdated Kafka pods",
+      "without the agent, read the certificates that Kafka presents, and evict the pods after a renewal",
       "delete backup Jobs that cannot start");
 
   /**

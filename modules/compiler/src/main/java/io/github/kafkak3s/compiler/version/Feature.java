@@ -281,6 +281,14 @@ public enum Feature {
       .fixes(
           "A broker that starts with an empty disk can erase the replicas of offline partitions.")),
 
+  LISTENER_CERTIFICATE_ALERT(pods(Level.UNATTENDED_KAFKA)
+      .effect("With metrics.alerts, the certificate alert covers every listener.")
+      .fixes("No alert fires before the certificate of an external listener expires.")),
+  NODE_DISK_ALERTS(withoutAgent(Level.UNATTENDED_KAFKA)
+      .effect("With metrics.alerts, the metrics of node-exporter raise alerts for full disks.")
+      .fixes("No alert fires before a disk is full.")),
+  ASSUMED_FORMATION(pods(Level.UNATTENDED_KAFKA)),
+
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),
@@ -361,6 +369,10 @@ public enum Feature {
       restarter(ProgramVersion.FIRST_WATCHER).effect("deletes backup Jobs that cannot start")),
   STUCK_JOB_GRACE_PERIOD(restarter(ProgramVersion.MEMORY)
       .effect("waits for a backup Job that is only briefly unready")),
+  RENEWAL_RESTARTS(restarter(ProgramVersion.MATCHED_REPLICAS)
+      .protects(Concern.AVAILABILITY)
+      .effect("restarts Kafka pods without the agent after a certificate is renewed")
+      .fixes("The old restarter does not restart the Kafka pods after a certificate is renewed.")),
 
   POLICY_FINALIZER(policy(AdmissionPolicyVersion.SECOND)
       .effect("survives kubectl delete -k")

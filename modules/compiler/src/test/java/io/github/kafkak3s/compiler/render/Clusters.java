@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
@@ -63,7 +64,11 @@ final class Clusters {
     Findings findings = new Findings();
     return KafkaFileReader.read("kafka.yaml", text, findings)
         .flatMap(files -> ClusterResolver.resolve(
-            files.get(0), Upgrades.NEWEST, CATALOGUES, findings, new ArrayList<>()));
+            files.get(0),
+            Upgrades.NEWEST.withAgent(files.get(0).spec().value(KafkaSpec.AGENT)),
+            CATALOGUES,
+            findings,
+            new ArrayList<>()));
   }
 
   /** Applies a JSON merge patch, in which null removes a field. */

@@ -71,4 +71,15 @@ class UsageMetricsTest {
 
     Promtool.assertPasses("usage-alerts-test.yaml", directory);
   }
+
+  @Test
+  @Requires(Requirement.PROMTOOL)
+  @Tag("slow")
+  void disksAndCertificatesAreMonitoredWithoutTheAgent(@TempDir Path directory) throws Exception {
+    String fields = "{alerts: true}, agent: false, restarter: true, tls: {secret: kafka-tls}";
+    Object rules = render(fields, "kafka-prometheusrule.yaml").get("spec");
+    Files.writeString(directory.resolve("rules.yaml"), YamlWriter.write(rules));
+
+    Promtool.assertPasses("node-disk-alerts-test.yaml", directory);
+  }
 }

@@ -137,6 +137,17 @@ class WithoutAgentTest {
     assertEquals(cause, problems.stream().map(Problem::cause).collect(Collectors.joining()));
   }
 
+  @Test
+  void leavesRenewedCertificateToTheRestarter() throws Exception {
+    CommittedManifests committed = ScaledBundles.compileWith(SECURED + "\n  restarter: true");
+
+    List<Problem> problems =
+        new SimulatedKubernetes(committed, YamlNodes.parse("{pem: written=1797791700}")).problems();
+
+    assertTrue(
+        problems.get(0).help().startsWith("wait if a certificate was renewed"), problems::toString);
+  }
+
   private static List<YamlNode> statesOfThreeNodes() throws Exception {
     List<YamlNode> states = SimulatedStates.loadStates().stream()
         .filter(state -> List.of("", ON).contains(state.textAt("bundle")))

@@ -1,10 +1,13 @@
 package io.github.kafkak3s.tasks.generate;
 
 import io.github.kafkak3s.compiler.Compilation;
+import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.ProgramChanges;
+import io.github.kafkak3s.compiler.render.RenewalWatch;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -41,6 +44,9 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
   private static final String UNGUARDED_BOOTSTRAP =
       ". Without the agent, controllers that lose their disks could otherwise form a new cluster, which erases all topics";
 
+  private static final String RESTART_AFTER_RENEWAL =
+      "restart the Kafka pods after each renewal of a certificate, or let the restarter do it"
+          + " (docs/security.md#certificate-renewal). Kafka otherwise keeps the old certificate until it expires";
   private static final String RESTORE_NEEDS_BOOTSTRAP =
       ". In exchange, whenLost: restore then waits for a commit that removes bootstrap: false";
 
@@ -62,6 +68,9 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
     }
     if (planned.stream().anyMatch(change -> change.section() == Section.CLUSTER)) {
       steps.addAll(protectionSteps(directory));
+    }
+    if (!planned.isEmpty() && compilation.clusters().containsKey(directory)) {
+      unguardedBootstrapStep(directory).ifPresent(steps::add);
     }
     if (changes.newClusterDirectories().contains(directory)) {
       steps.addAll(
@@ -99,24 +108,52 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
         && !spec.get(KafkaSpec.ADMISSION_POLICY).isExplicit()) {
       steps.add(new Plan.Step(ADD_ADMISSION_POLICY, Optional.empty(), Severity.INFO));
     }
+    Cluster cluster = compilation.clusters().get(directory);
     if (spec.value(KafkaSpec.BOOTSTRAP)
-        && compilation.clusters().get(directory).needsAgentToStayBootstrapping()) {
-      steps.add(
-          changes.newClusterDirectories().contains(directory)
-              ? new Plan.Step(
-                  "once the cluster is running, set bootstrap: false" + UNGUARDED_BOOTSTRAP,
-                  Optional.empty(),
-                  Severity.INFO)
-              : new Plan.Step(
-                  "set bootstrap: false in this commit, unless the cluster has yet to form"
-                      + UNGUARDED_BOOTSTRAP,
-                  Optional.empty(),
-                  Severity.WARNING));
-    } else if (spec.value(KafkaSpec.BOOTSTRAP) && hasBrokerOnlyPool(spec)) {
+        && !cluster.needsAgentToStayBootstrapping()
+        && hasBrokerOnlyPool(spec)) {
       String caveat = restoresAutomatically(spec) ? RESTORE_NEEDS_BOOTSTRAP : "";
       steps.add(new Plan.Step(DISABLE_BOOTSTRAP + caveat, Optional.empty(), Severity.WARNING));
     }
+    if (needsManualRestartAfterRenewal(cluster)) {
+      steps.add(new Plan.Step(RESTART_AFTER_RENEWAL, Optional.empty(), Severity.WARNING));
+    }
     return steps;
+  }
+
+  /**
+   * Returns the reminder that accompanies every change, for as long as lost disks can erase the
+   * cluster.
+   */
+  private Optional<Plan.Step> unguardedBootstrapStep(String directory) {
+    Cluster cluster = compilation.clusters().get(directory);
+    if (!cluster.spec().value(KafkaSpec.BOOTSTRAP) || !cluster.needsAgentToStayBootstrapping()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        changes.newClusterDirectories().contains(directory)
+            ? new Plan.Step(
+                "once the cluster is running, set bootstrap: false" + UNGUARDED_BOOTSTRAP,
+                Optional.empty(),
+                Severity.INFO)
+            : new Plan.Step(
+                "set bootstrap: false in this commit, unless the cluster has yet to form"
+                    + UNGUARDED_BOOTSTRAP,
+                Optional.empty(),
+                Severity.WARNING));
+  }
+
+  /** Leaves out the certificates that last ten years, which routine restarts replace in time. */
+  private static boolean needsManualRestartAfterRenewal(Cluster cluster) {
+    boolean mayBeShortLived = cluster
+            .security()
+            .flatMap(Security::issuer)
+            .flatMap(Security.Issuer::duration)
+            .isPresent()
+        || cluster.hasListenerCertificate();
+    return mayBeShortLived
+        && !cluster.reloadsCertificates()
+        && !new RenewalWatch(cluster).isEnabled();
   }
 
   private static boolean restoresAutomatically(KafkaSpec spec) {

@@ -35,7 +35,7 @@ public final class CertificateNames implements LintRule {
       if (certificates.isEmpty() || isHostnameCheckDisabled(node)) {
         continue;
       }
-      tlsHostNamesOf(node)
+      tlsHostNamesOf(node, certificates)
           .filter(host -> certificates.stream().noneMatch(each -> coversHost(each, host)))
           .findFirst()
           .ifPresent(host -> reporter
@@ -70,10 +70,13 @@ public final class CertificateNames implements LintRule {
     return algorithm.filter(String::isBlank).isPresent();
   }
 
-  /** Returns the host names that clients and peers use to reach a node's TLS listeners. */
-  private static Stream<String> tlsHostNamesOf(KafkaNode node) {
-    List<NodeListener> encrypted =
-        node.listeners().stream().filter(NodeListener::isEncrypted).toList();
+  /** Returns the host names of the TLS listeners that may present one of the certificates. */
+  private static Stream<String> tlsHostNamesOf(KafkaNode node, List<K8sObject> certificates) {
+    List<NodeListener> encrypted = node.listeners().stream()
+        .filter(NodeListener::isEncrypted)
+        .filter(listener -> certificates.stream()
+            .anyMatch(each -> NodeCertificates.mayBePresentedBy(node, listener, each)))
+        .toList();
     Stream<String> advertised = encrypted.stream()
         .flatMap(listener -> listener.advertisedAddress().stream())
         .map(ListenerAddress::host);

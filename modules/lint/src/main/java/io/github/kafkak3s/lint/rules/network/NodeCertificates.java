@@ -6,6 +6,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.rules.security.SecretVolumes;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.NodeListener;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -33,6 +35,8 @@ public final class NodeCertificates {
       new String[] {"organizationalUnits", "OU"},
       new String[] {"organizations", "O"},
       new String[] {"countries", "C"});
+
+  private static final String KEY_STORE = "ssl.keystore.";
 
   private NodeCertificates() {}
 
@@ -60,11 +64,37 @@ public final class NodeCertificates {
         .toList();
   }
 
-  /** Returns the server certificates that a node's {@code ssl.keystore.*} properties refer to. */
+  /**
+   * Returns the server certificates that the keystores for connections between Kafka nodes refer
+   * to.
+   */
   public static List<K8sObject> findKeyStoreCertificates(ManifestModel bundle, KafkaNode node) {
     return findServerCertificates(bundle, node).stream()
         .filter(certificate -> isKeyStoreSecret(node, secretNameOf(certificate)))
+        .filter(certificate -> mayBeUsedBetweenNodes(node, certificate))
         .toList();
+  }
+
+  static boolean mayBeUsedBetweenNodes(KafkaNode node, K8sObject certificate) {
+    return node.listeners().stream()
+        .filter(node::isInterNodeListener)
+        .anyMatch(listener -> mayBePresentedBy(node, listener, certificate));
+  }
+
+  /**
+   * Returns false for a certificate that only the keystores of other listeners refer to. A
+   * certificate that no keystore refers to may be the input of a start script.
+   */
+  static boolean mayBePresentedBy(KafkaNode node, NodeListener listener, K8sObject certificate) {
+    String secret = secretNameOf(certificate);
+    List<NodeProperty> all = keyStoreProperties(node);
+    Set<String> names = all.stream().map(NodeProperty::name).collect(Collectors.toSet());
+    List<NodeProperty> effective = all.stream()
+        .filter(property -> property.name().startsWith(listener.prefixedPropertyName(KEY_STORE))
+            || (property.name().startsWith(KEY_STORE)
+                && !names.contains(listener.prefixedPropertyName(property.name()))))
+        .toList();
+    return refersToSecret(node, effective, secret) || !refersToSecret(node, all, secret);
   }
 
   /**
@@ -86,11 +116,21 @@ public final class NodeCertificates {
 
   /** Returns whether an {@code ssl.keystore.*} property refers to a file from the given Secret. */
   private static boolean isKeyStoreSecret(KafkaNode node, String secret) {
+    return refersToSecret(node, keyStoreProperties(node), secret);
+  }
+
+  private static List<NodeProperty> keyStoreProperties(KafkaNode node) {
+    return node.effectiveConfig().allProperties().stream()
+        .filter(property -> property.name().contains(KEY_STORE))
+        .toList();
+  }
+
+  private static boolean refersToSecret(
+      KafkaNode node, List<NodeProperty> properties, String secret) {
     return node.container().mounts().stream()
         .filter(mount ->
             SecretVolumes.secretNamesIn(node.workload(), mount.volume()).contains(secret))
-        .anyMatch(mount -> node.effectiveConfig().allProperties().stream()
-            .filter(fact -> fact.name().contains("ssl.keystore."))
+        .anyMatch(mount -> properties.stream()
             .map(NodeProperty::rawValue)
             .anyMatch(
                 raw -> raw.contains(mount.path() + "/") || raw.contains(":" + mount.path() + ":")));

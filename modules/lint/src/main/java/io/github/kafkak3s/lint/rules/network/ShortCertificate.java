@@ -7,6 +7,7 @@ import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.RenewalRestarts;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.OptionalLong;
 
@@ -31,6 +32,9 @@ public final class ShortCertificate implements LintRule {
    */
   private static final long DEFAULT_DURATION_SECONDS = 90 * SECONDS_PER_DAY;
 
+  private static final String GENERATED_HELP =
+      "set restarter: true in kafka.yaml, or run mvn kafka-k3s:upgrade if it is set. The restarter needs a PodDisruptionBudget. Otherwise, give restart a new value after each renewal";
+
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodePerWorkload()) {
@@ -38,7 +42,9 @@ public final class ShortCertificate implements LintRule {
           .forEach(each -> RootCaRenewalCheck.check(each, bundle, reporter));
       boolean isRead = node.listeners().stream()
           .anyMatch(each -> each.isEncrypted() && node.usesBuiltInSslEngineFactory(each));
-      if (isRead && !node.workload().restartsOnConfigChange()) {
+      boolean restarts = node.workload().restartsOnConfigChange()
+          || RenewalRestarts.cover(node.workload(), bundle.workloads());
+      if (isRead && !restarts) {
         for (K8sObject certificate : NodeCertificates.findServerCertificates(bundle, node)) {
           OptionalLong left = secondsValidAfterRenewal(certificate.node().at("spec"));
           if (left.isPresent() && left.getAsLong() < MIN_OVERLAP_SECONDS) {
@@ -80,8 +86,13 @@ public final class ShortCertificate implements LintRule {
                         ? remainingSeconds / 3600 + " hours"
                         : remainingSeconds / SECONDS_PER_DAY + " days"))
         .consequence(
-            "Kafka keeps using the certificate that it read at startup. When that certificate expires, brokers and controllers reject each other's connections, and leader elections fail")
+            "Kafka keeps using the certificate that it read at startup. When that certificate expires, "
+                + (NodeCertificates.mayBeUsedBetweenNodes(node, certificate)
+                    ? "brokers and controllers reject each other's connections, and leader elections fail"
+                    : "the clients of its listener cannot connect"))
         .help(
-            "set duration: 87600h0m0s and renewBefore: 43800h0m0s (10 and 5 years). Alternatively, let a controller such as Reloader restart the pods after each renewal");
+            node.workload().object().isGenerated()
+                ? GENERATED_HELP
+                : "set duration: 87600h0m0s and renewBefore: 43800h0m0s (10 and 5 years). Alternatively, let a controller such as Reloader restart the pods after each renewal");
   }
 }

@@ -47,7 +47,12 @@ enum UnsuitableIssuer {
                 certificate.keyLocationOf("spec", "issuerRef"),
                 "%s is not a suitable issuer for %s, because %s"
                     .formatted(issuer.get().quotedName(), certificate.quotedName(), each.reason))
-            .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
+            .severity(
+                each == ACME
+                        || (usesTlsBetweenNodes(node)
+                            && NodeCertificates.mayBeUsedBetweenNodes(node, certificate))
+                    ? Severity.ERROR
+                    : Severity.WARNING)
             .impact(each == ACME ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
             .consequence(
                 each == ACME

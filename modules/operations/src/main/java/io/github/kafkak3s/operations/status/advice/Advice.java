@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.advice;
 
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.operations.status.model.PodState;
+import io.github.kafkak3s.operations.status.model.Restarter;
 import io.github.kafkak3s.operations.status.model.StatusContext;
 import io.github.kafkak3s.operations.status.problem.Help;
 import io.github.kafkak3s.operations.status.text.NameLists;
@@ -22,7 +23,7 @@ public record Advice(StatusContext context) {
           + " with -Dkafka-k3s.adopt";
 
   public static final String RENEWAL_ADVICE =
-      "renew the certificate (docs/security.md, \"Renewal\")";
+      "renew the certificate (docs/security.md, \"Certificate renewal\")";
 
   /** A line of the help for a wrong clock. Once it runs, chrony corrects at most 1 s in 12. */
   public static final String STEP_CHRONY =
@@ -75,6 +76,17 @@ public record Advice(StatusContext context) {
 
   public String restartAllPods() {
     return new PodDeletion(context).rollingRestartAdvice();
+  }
+
+  /** Returns how pods that read their certificates only at startup get a renewed certificate. */
+  public String loadRenewedCertificate() {
+    if (!context.committed().restartsAfterRenewal()) {
+      return restartAllPods();
+    }
+    return Help.lines(
+        "wait. The restarter restarts one pod at a time, within about two minutes of a renewal",
+        "if it does not, look for the reason in its log: "
+            + context.kubectlCommand("logs -l " + Restarter.LABEL));
   }
 
   /**

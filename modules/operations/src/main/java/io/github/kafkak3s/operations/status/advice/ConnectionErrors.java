@@ -38,14 +38,14 @@ public final class ConnectionErrors {
           (error, match) -> Problem.error(
                   "The certificate of Kafka does not have the host name " + match.group(1))
               .withHelp("issue a new certificate with the host names of all pods (docs/security.md,"
-                  + " \"Renewal\")")
+                  + " \"Certificate renewal\")")
               .withQuotedValues(match.group(1))),
       KnownError.of(
           "validity check failed|CertificateExpired|CertificateNotYetValid",
           (error, match) -> Problem.error(
                   "A certificate has expired, or the clock of a Kubernetes node is wrong")
               .withHelp("check the clocks of the Kubernetes nodes. If they are right, renew the"
-                  + " certificate (docs/security.md, \"Renewal\")")
+                  + " certificate (docs/security.md, \"Certificate renewal\")")
               .withRule("KK5020")),
       // A client only receives the TLS alert. Here the client is the status goal, using the
       // broker's files and settings.
@@ -56,7 +56,7 @@ public final class ConnectionErrors {
               .withHelp(
                   "do not restart any pod yet, because Kafka cannot start with a key that does"
                       + " not match its certificate",
-                  "replace the certificate and the key together (docs/security.md, \"Renewal\")",
+                  "replace the certificate and the key together (docs/security.md, \"Certificate renewal\")",
                   error.advice().refreshSecret())
               .withRule("KK5019")),
       KnownError.of(
@@ -64,7 +64,7 @@ public final class ConnectionErrors {
           (error, match) -> Problem.error("The Kafka nodes reject each other's certificate")
               .withHelp(
                   "check that the certificate has not expired, has the host names of all pods,"
-                      + " and is signed by the CA in ca.crt (docs/security.md, \"Renewal\")")),
+                      + " and is signed by the CA in ca.crt (docs/security.md, \"Certificate renewal\")")),
       KnownError.unusableCertificate(
           ReleasedMessage.KEY_NOT_PKCS8.pattern() + "|algid parse error",
           (error, match) -> Problem.error(

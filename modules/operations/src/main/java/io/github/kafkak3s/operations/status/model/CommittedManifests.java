@@ -13,6 +13,7 @@ import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
+import io.github.kafkak3s.manifests.nodes.RenewalRestarts;
 import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -262,5 +263,11 @@ public record CommittedManifests(ManifestModel bundle) {
   public boolean replicationNeedsDns() {
     return !Agent.runsOnAll(nodes(), AgentPart.PEER_ADDRESSES)
         && !nodes().stream().allMatch(StaleDnsAnswers::areUsedBy);
+  }
+
+  /** Returns whether the restarter restarts the Kafka pods after their certificate is renewed. */
+  public boolean restartsAfterRenewal() {
+    return kafkaWorkloads().stream()
+        .anyMatch(each -> RenewalRestarts.cover(each, bundle.workloads()));
   }
 }

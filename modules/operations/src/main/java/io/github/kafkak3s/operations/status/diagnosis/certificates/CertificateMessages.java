@@ -108,7 +108,7 @@ final class CertificateMessages {
         .withHelp(
             "do not delete any pod yet, because a new pod cannot fall back to the"
                 + " previous certificate",
-            "correct the Secret (docs/security.md, \"Renewal\")",
+            "correct the Secret (docs/security.md, \"Certificate renewal\")",
             advice.refreshSecret())
         .withRule("KK5020");
   }
@@ -117,7 +117,9 @@ final class CertificateMessages {
     Advice advice = new Advice(context);
     return Problem.warning("Kafka uses an older certificate than the certificate in its Secret")
         .withEffect("cannot use the renewed certificate without a restart")
-        .withHelp("restart the pods before the older certificate expires", advice.restartAllPods())
+        .withHelp(
+            "the pods must restart before the older certificate expires",
+            advice.loadRenewedCertificate())
         .withRule("KK5020")
         .withTraits(Trait.EDITS_MANIFESTS);
   }
@@ -125,7 +127,11 @@ final class CertificateMessages {
   static Problem changedSecret(StatusContext context) {
     return Problem.warning("A TLS Secret has changed since Kafka read it")
         .withEffect("will use the previous certificate and CAs until a restart")
-        .withHelp(new Advice(context).restartAllPods())
+        .withHelp(
+            context.committed().restartsAfterRenewal()
+                ? "wait if a certificate was renewed, because the restarter loads it. A change of only ca.crt needs the next step"
+                : "",
+            new Advice(context).restartAllPods())
         .withRule("KK5020")
         .withTraits(Trait.EDITS_MANIFESTS);
   }
@@ -133,7 +139,9 @@ final class CertificateMessages {
   static Problem expiringCertificate(StatusContext context, String expiry) {
     Advice advice = new Advice(context);
     return Problem.warning("The certificate of Kafka expires on " + expiry)
-        .withSteps("renew the certificate (docs/security.md, \"Renewal\")", advice.restartAllPods())
+        .withSteps(
+            "renew the certificate (docs/security.md, \"Certificate renewal\")",
+            advice.loadRenewedCertificate())
         .withRule("KK5020")
         .withTraits(Trait.EDITS_MANIFESTS);
   }
@@ -150,7 +158,7 @@ final class CertificateMessages {
     return Problem.warning("Kafka still uses an old certificate that expires around " + expiry)
         .withEffect(
             "must be restarted to load " + certificate + ", which was renewed on " + renewal)
-        .withHelp(advice.restartAllPods())
+        .withHelp(advice.loadRenewedCertificate())
         .withRule("KK5020")
         .withTraits(Trait.EDITS_MANIFESTS);
   }

@@ -98,19 +98,12 @@ public record CertificateProblems(StatusContext context) {
   }
 
   /**
-   * Reports a certificate that is due for manual renewal because cert-manager does not manage it. A
-   * certificate is due when it has at most 60 days and at most a quarter of its lifetime left. For
-   * comparison, cert-manager renews a certificate when a third of its lifetime is left.
+   * Reports a certificate that is due for manual renewal because cert-manager does not manage it.
    */
   private Optional<Problem> diagnoseOverdueRenewal(CertificateInUse certificate, String secret) {
-    Duration left = Duration.between(context.time(), certificate.notAfter());
-    Duration quarter =
-        Duration.between(certificate.notBefore(), certificate.notAfter()).dividedBy(4);
     boolean isOfCertManager = context.certificates().stream()
         .anyMatch(each -> each.node().textAt("spec", "secretName").equals(secret));
-    if (isOfCertManager
-        || left.compareTo(quarter) > 0
-        || left.compareTo(EXPIRY_WARNING_PERIOD) > 0) {
+    if (isOfCertManager || !isRenewalDue(certificate.notBefore(), certificate.notAfter())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -149,9 +142,22 @@ public record CertificateProblems(StatusContext context) {
       String steps = new PodDeletion(context).adviceAfterCertificateExpiry(Optional.of(end));
       return Optional.of(CertificateMessages.expiredCertificate(Timestamps.format(end), steps));
     }
-    return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
-        ? Optional.empty()
-        : Optional.of(CertificateMessages.expiringCertificate(context, Timestamps.format(end)));
+    boolean isDue = context.committed().restartsAfterRenewal()
+        ? isRenewalDue(start, end)
+        : !end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD));
+    return isDue
+        ? Optional.of(CertificateMessages.expiringCertificate(context, Timestamps.format(end)))
+        : Optional.empty();
+  }
+
+  /**
+   * A certificate is due when it has at most 60 days and at most a quarter of its lifetime left.
+   * For comparison, cert-manager renews a certificate when a third of its lifetime is left.
+   */
+  private boolean isRenewalDue(Instant start, Instant end) {
+    Duration left = Duration.between(context.time(), end);
+    return left.compareTo(Duration.between(start, end).dividedBy(4)) <= 0
+        && left.compareTo(EXPIRY_WARNING_PERIOD) <= 0;
   }
 
   /**
