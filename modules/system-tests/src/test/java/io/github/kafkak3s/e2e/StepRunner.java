@@ -341,7 +341,7 @@ final class StepRunner {
     return site.lab()
         .runOnNode(
             node,
-            Runbook.of("docs/k3s-server-down.md")
+            Runbook.of("docs/agent/k3s-server-down.md")
                 .findBlock(
                     "/tmp/readiness",
                     "sudo k3s crictl",

@@ -118,7 +118,7 @@ class AgentStartAllReleasesTest {
 
   /** Returns the gauges of the manual that the agent does not serve. */
   private static List<String> missingGauges(String metrics) throws IOException {
-    String manual = Files.readString(CaseFiles.repositoryRoot().resolve("docs/metrics.md"));
+    String manual = Files.readString(CaseFiles.repositoryRoot().resolve("docs/agent/metrics.md"));
     List<String> documented = Pattern.compile("kafka_node_\\w+")
         .matcher(manual)
         .results()

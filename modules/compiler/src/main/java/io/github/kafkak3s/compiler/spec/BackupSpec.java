@@ -55,8 +55,9 @@ public final class BackupSpec extends SpecSection<BackupSpec> {
       WhenLost.WAIT,
       "wait",
       "What a new, empty cluster does if it finds the backups of its predecessor. With `restore`,"
-          + " it restores the latest backup by itself. With `wait`, it creates no topics or users"
-          + " until you set `restore` or `backup.startOver`.");
+          + " it restores the latest backup by itself, which needs the agent if there are several"
+          + " controllers. With `wait`, it creates no topics or users until you set `restore` or"
+          + " `backup.startOver`.");
   public static final Field<BackupSpec, Instant> START_OVER = SECTION_TYPE.optional(
       "startOver",
       TimeTypes.TIMESTAMP,

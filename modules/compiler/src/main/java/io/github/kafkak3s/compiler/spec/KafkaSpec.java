@@ -88,13 +88,13 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "true",
       "Whether the plugin's agent runs in Kafka's JVM. If false, the pods run unmodified Kafka, and"
           + " some failures lose records or need an administrator. Changing this field restarts the"
-          + " pods.");
+          + " pods. See [unmodified-kafka.md](unmodified-kafka.md).");
   public static final Field<KafkaSpec, Boolean> AUTOMATIC_RECOVERY = SECTION_TYPE.optional(
       "automaticRecovery",
       ValueTypes.bool(),
       true,
       "true",
-      "Whether the agent in the Kafka pods may elect partition leaders after an outage, and restart"
+      "Needs the agent. Whether it may elect partition leaders after an outage, and restart"
           + " Kafka if its disk hangs, its heap stays full or its clock steps back. If false, these"
           + " failures need an administrator. The guards against erasing records stay on, as do the"
           + " reports. Changing this field restarts the pods.");
@@ -104,8 +104,9 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       ValueTypes.bool(),
       true,
       "true",
-      "Whether brokers reject produce requests while their disks are almost full. If false, a"
-          + " broker exits when its disk is full. Changing this field restarts the brokers.");
+      "Needs the agent. Whether brokers reject produce requests while their disks are almost full."
+          + " Otherwise, a broker exits when its disk is full. Changing this field restarts the"
+          + " brokers.");
 
   public static final Field<KafkaSpec, Boolean> RESTARTER = SECTION_TYPE.optional(
       "restarter",
@@ -176,9 +177,9 @@ public final class KafkaSpec extends SpecSection<KafkaSpec> {
       "oauth",
       OAuthSpec.SECTION_TYPE,
       "none",
-      "The OpenID Connect provider for token authentication. With `authentication: oauth`,"
-          + " clients must use tokens; with `scram-sha-512`, they can use tokens or passwords."
-          + " Brokers do not start while the provider is unreachable.");
+      "Needs the agent. The OpenID Connect provider for token authentication. With"
+          + " `authentication: oauth`, clients must use tokens; with `scram-sha-512`, they can use"
+          + " tokens or passwords. Brokers do not start while the provider is unreachable.");
   public static final Field<KafkaSpec, Map<String, Located<TopicSpec>>> TOPICS =
       SECTION_TYPE.optional(
           "topics",

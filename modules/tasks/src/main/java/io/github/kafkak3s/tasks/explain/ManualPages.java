@@ -21,8 +21,11 @@ final class ManualPages {
    */
   private static final Map<String, String> ALIASES = Map.of(
       "advice-audit", "data-safety",
-      "companions", "ecosystem-tools",
+      "changing-a-cluster", "running",
+      "companions", "README",
+      "ecosystem-tools", "README",
       "first-change", "quickstart",
+      "group-settings", "consumer-groups",
       "growing", "scaling",
       "living-with-findings", "managing-findings",
       "outside", "external-access");

@@ -28,7 +28,7 @@ final class UnmodifiedKafkaSteps {
       return List.of();
     }
     String status = module.goalCommand("status", Map.of());
-    String explain = module.goalCommand("explain", Map.of("page", "agent"));
+    String explain = module.goalCommand("explain", Map.of("page", "unmodified-kafka"));
     return List.of(
         new Plan.Step(MONITOR, Optional.empty(), Severity.INFO),
         new Plan.Step(REPAIR, Optional.of(status), Severity.INFO),

@@ -22,13 +22,16 @@ class ManualPagesTest {
   @ValueSource(
       strings = {
         "advice-audit",
+        "changing-a-cluster",
         "clients",
         "companions",
+        "ecosystem-tools",
         "environments",
         "first-change",
         "from-manifests",
         "gitops",
         "goals",
+        "group-settings",
         "growing",
         "kafka-connect",
         "kafka-streams",
@@ -58,7 +61,8 @@ class ManualPagesTest {
   @CsvSource({
     "agent, agent",
     "agent/power-cut.md, power-cut",
-    "companions, ecosystem-tools",
+    "changing-a-cluster, running",
+    "companions, README",
     "first-change, quickstart",
     "growing, scaling",
     "growing.md, scaling",

@@ -69,7 +69,7 @@ final class StartupErrors {
           (error, match) -> Problem.error(
                   "A new Kafka node restarted before the quorum became dynamic. Because of a"
                       + " Kafka bug, it cannot follow the current quorum leader")
-              .withHelp("trigger a leader election by following docs/earlier-builds.md,"
+              .withHelp("trigger a leader election by following docs/troubleshooting.md,"
                   + " \"If a new node keeps crashing\"")),
       KnownError.of(
           "Failed to acquire lock",
