@@ -3,12 +3,17 @@ package io.github.kafkak3s.compiler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +76,32 @@ class SecurityPropertiesTest {
         compile("ssl.cipher.suites: TLS_AES_256_GCM_SHA384", "ssl.enabled.protocols: TLSv1.2")
             .size());
     assertEquals(List.of(), compile(versions, "ssl.cipher.suites: TLS_AES_256_GCM_SHA384"));
+  }
+
+  /** Such a cluster runs only if its Secret has the user's own RSA key. */
+  @Test
+  void acceptsRsaSuitesThatTheCommittedBundleAlreadyHas() throws IOException {
+    String rsa = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
+    String ecdsa = rsa.replace("RSA", "ECDSA");
+    assertEquals(List.of(), compile("ssl.cipher.suites: " + ecdsa));
+    Path file = directory.resolve("kafka.yaml");
+    Map<String, String> files = new HashMap<>(KafkaCompiler.compile(directory, file, new Findings())
+        .orElseThrow()
+        .bundles()
+        .get(0)
+        .files());
+    files.replaceAll((name, text) -> text.replace(ecdsa, rsa));
+    CaseFiles.replaceContents(directory.resolve("deploy/kafka"), files);
+    Files.writeString(file, Files.readString(file).replace(ecdsa, rsa));
+
+    Findings findings = new Findings();
+    KafkaCompiler.compile(
+        new SourceFiles(directory, file),
+        CommittedBundles.of(directory.resolve("deploy"), "deploy"),
+        CompileOptions.GENERATE,
+        findings);
+
+    assertEquals(List.of(), findings.sorted());
   }
 
   private List<Finding> compile(String config) throws IOException {

@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
+import io.github.kafkak3s.compiler.spec.TlsSpec;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Texts;
@@ -24,8 +25,13 @@ import javax.net.ssl.TrustManager;
  * exits if it fails.
  *
  * @param config the properties of a pool, including those that it inherits
+ * @param provenSuites the lists of cipher suites that may already run with the user's own key
  */
-record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, Findings findings) {
+record TlsAlgorithmChecks(
+    Map<String, String> config,
+    List<Listener> listeners,
+    Set<String> provenSuites,
+    Findings findings) {
 
   private static final String CONTEXT_PROTOCOL = "ssl.protocol";
   private static final String PROTOCOLS = "ssl.enabled.protocols";
@@ -39,13 +45,19 @@ record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, 
   private static final List<String> USABLE_CONTEXTS = List.of(TLS_13, TLS_12, "TLS", "SSL");
 
   /** Checks the effective config of each pool, and reports a problem that pools share once. */
-  static void checkEachPool(KafkaSpec spec, List<Listener> listeners, Findings findings) {
+  static void checkEachPool(
+      KafkaSpec spec, List<Listener> listeners, PreviousState previous, Findings findings) {
+    // The Secret of a running cluster can hold an RSA key, unless cert-manager issues it.
+    boolean isIssued = spec.optionalValue(KafkaSpec.TLS)
+        .flatMap(tls -> tls.find(TlsSpec.CERT_MANAGER))
+        .isPresent();
+    Set<String> provenSuites = isIssued ? Set.of() : previous.cipherSuites();
     Findings ofPools = new Findings();
     for (Located<PoolSpec> pool : spec.value(KafkaSpec.NODE_POOLS).values()) {
       Map<String, Option> options = new LinkedHashMap<>(spec.value(KafkaSpec.CONFIG));
       options.putAll(pool.value().value(PoolSpec.CONFIG));
       Map<String, String> config = NodeOptions.mergeConfigs(options, Map.of());
-      options.forEach(new TlsAlgorithmChecks(config, listeners, ofPools)::check);
+      options.forEach(new TlsAlgorithmChecks(config, listeners, provenSuites, ofPools)::check);
     }
     ofPools.sorted().stream().distinct().forEach(findings::add);
   }
@@ -126,6 +138,7 @@ record TlsAlgorithmChecks(Map<String, String> config, List<Listener> listeners, 
           name + " has no cipher suite for the enabled TLS versions",
           "add a suite for an enabled version. Only the names for TLS 1.2 contain _WITH_");
     } else if (usesClusterKey(prefix)
+        && provenSuites.stream().map(TlsAlgorithmChecks::itemsOf).noneMatch(suites::equals)
         && enabled.stream().noneMatch(TlsAlgorithmChecks::fitsEcKey)) {
       report(
           option,

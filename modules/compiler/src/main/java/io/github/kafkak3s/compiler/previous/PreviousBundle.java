@@ -79,7 +79,8 @@ public record PreviousBundle(
         readAgentUse(sets, configMaps),
         sets.stream()
             .allMatch(set ->
-                BundleFiles.annotationOf(set, VersionAnnotations.ASSUMED_FORMED).isPresent()));
+                BundleFiles.annotationOf(set, VersionAnnotations.ASSUMED_FORMED).isPresent()),
+        reader.readCipherSuites());
     // A move to another namespace creates a new cluster, which has not been scaled up.
     if (state.quorum().isScaledUp() && !isInNamespaceOf(file, files)) {
       state = PreviousState.NONE;

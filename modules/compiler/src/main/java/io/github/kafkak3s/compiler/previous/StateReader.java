@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the quorum, the brokers and the topics from a bundle's ConfigMaps. */
@@ -152,6 +153,14 @@ final class StateReader {
         !state.racks().isEmpty(),
         internalFactors,
         state.has(Kind.REPLICATE, "__consumer_offsets"));
+  }
+
+  Set<String> readCipherSuites() {
+    return nodes.stream()
+        .flatMap(node -> node.properties().entrySet().stream())
+        .filter(property -> property.getKey().endsWith("ssl.cipher.suites"))
+        .map(Map.Entry::getValue)
+        .collect(Collectors.toSet());
   }
 
   CommittedTopics readTopics() {
