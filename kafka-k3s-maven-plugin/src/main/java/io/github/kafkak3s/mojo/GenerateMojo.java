@@ -56,10 +56,13 @@ public final class GenerateMojo extends AbstractClusterMojo {
 
   @Override
   void run() throws TaskExecutionException, TaskFailureException {
+    // Only the command line counts, because a POM sets failOn for the reports of the lint goal.
+    boolean neverFails =
+        module().commandLine().find("failOn").filter("never"::equals).isPresent();
     forEachKafkaYaml(
         "generate",
         skipGenerate,
         outputDirectory,
-        new GenerateTask(accept, deleteRecords, skipLint)::run);
+        new GenerateTask(accept, deleteRecords, skipLint, neverFails)::run);
   }
 }

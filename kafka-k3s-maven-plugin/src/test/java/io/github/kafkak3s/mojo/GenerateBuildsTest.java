@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,27 @@ class GenerateBuildsTest extends EmbeddedBuildCases {
     }
 
     assertFalse(exists("deploy"));
+  }
+
+  @Test
+  void writesManifestsWithLintErrorsOnlyIfTheCommandLineSaysSo() throws Exception {
+    copyProject("bad-input");
+    Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka}
+        spec:
+          version: 4.3.1
+          agent: false
+          nodePools: {kafka: {replicas: 1, storage: {size: 10Gi}}}
+          guarantees: {writes: {nodeFailures: 1}}
+        """);
+
+    mvn("kafka-k3s:generate").failed().prints("Remove guarantees.writes in line 8");
+    assertFalse(exists("deploy"));
+
+    mvn("kafka-k3s:generate -Dkafka-k3s.failOn=never").passed().prints("error KK3508");
+    assertTrue(exists("deploy/kafka/kustomization.yaml"));
   }
 
   @Test

@@ -87,6 +87,12 @@ public record LintReport(
         rewritten, counts, rootCauseCount, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
+  /** Returns a copy that does not fail the build. */
+  public LintReport withoutFailure() {
+    return new LintReport(
+        findings, counts, rootCauseCount, suppressed, baselined, rules, files, false, proofs);
+  }
+
   public int totalFindings() {
     return counts.values().stream().mapToInt(Integer::intValue).sum();
   }

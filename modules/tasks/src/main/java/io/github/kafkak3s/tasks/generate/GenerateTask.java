@@ -23,8 +23,10 @@ import java.util.Set;
  *
  * @param accept the ids of the breaking changes that the user accepts, or null for none
  * @param deleteRecords the held reductions of retention that the user confirms, or null for none
+ * @param ignoresLintErrors whether to write the manifests after printing their lint errors
  */
-public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolean skipLint) {
+public record GenerateTask(
+    Set<String> accept, Set<String> deleteRecords, boolean skipLint, boolean ignoresLintErrors) {
   public void run(Project project) throws TaskFailureException {
     Set<String> accepted = accept == null ? Set.of() : accept;
     GoalParameters.checkAllowedValues("accept", accepted, TransitionRules.ids());
@@ -59,7 +61,7 @@ public record GenerateTask(Set<String> accept, Set<String> deleteRecords, boolea
     printer.warnIfAcceptIsUnused(accepted, changes);
     Compilation result = step.recompileWithAcceptedChanges(changes.acceptedRuleIds(), compiled);
     if (!skipLint) {
-      LintGate.failOnErrors(step.project(), result);
+      LintGate.failOnErrors(step.project(), result, ignoresLintErrors);
     }
     write(new OutputDirectory(step.project()), result, printer);
   }

@@ -70,7 +70,8 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
           DeployedBundles.inOutputDirectory(step), upgraded, Set.of(), transitions);
       new OutputDirectory(project).failOnErrors(transitions);
     } else {
-      new GenerateTask(null, null, skipLint).updateManifests(upgrading, upgraded, Set.of(), plan);
+      new GenerateTask(null, null, skipLint, false)
+          .updateManifests(upgrading, upgraded, Set.of(), plan);
     }
     printNotes(project, committed, upgraded);
     project.log().info(conclusion(project, plan));

@@ -16,8 +16,10 @@ public final class LintGate {
   /**
    * Fails if the manifests have lint errors, such as pods that cannot start or possible data loss.
    * Also prints the warnings about replication.
+   *
+   * @param onlyPrints whether errors are printed without failing the build
    */
-  public static void failOnErrors(Project project, Compilation compilation)
+  public static void failOnErrors(Project project, Compilation compilation, boolean onlyPrints)
       throws TaskFailureException {
     // Run only the lint rules whose findings are printed, unless kafka.yaml raises other rules to
     // errors. The check for unused suppressions can be skipped, because it reports only warnings.
@@ -34,6 +36,9 @@ public final class LintGate {
             ? lint.lintRun().finish(settings)
             : lint.lintRun().finishPartialRun())
         .withErrorsAndWarningsOf(RegisteredRule::concernsReplication);
+    if (onlyPrints) {
+      report = report.withoutFailure();
+    }
     if (report.totalFindings() > 0) {
       String subject =
           project.kafkaYamlDisplayPath() + (report.isFailure() ? ": nothing was written" : "");
