@@ -43,8 +43,15 @@ record NodeRoles(FaultSite site, String prefix) {
     String describe = "kafka-topics --describe --topic " + prefix + topicAndIndex[0];
     return Wait.forResult(
         partition + " has a leader",
-        () -> kafkaNamedIn(site.brokerOn(Lab.SERVER_NODE).runTool(describe), leader)
-            .node());
+        () -> kafkaNamedIn(firstBroker().runTool(describe), leader).node());
+  }
+
+  /** A single broker can run on any node. */
+  private KafkaProcess firstBroker() {
+    return site.kafkaOn(Lab.KAFKA_NODES).stream()
+        .filter(kafka -> kafka.hasRole("broker"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("No broker is running"));
   }
 
   private KafkaProcess kafkaNamedIn(String text, Pattern nodeId) {
