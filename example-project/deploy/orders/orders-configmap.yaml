@@ -175,61 +175,83 @@ data:
             - ref: STDOUT
   format.sh: |
     #!/bin/sh
-    # Formats this node's empty disk, but not where that would cost records. Once the cluster has formed
-    # (bootstrap=false), two empty voters of three would elect each other and erase it. Records of another
-    # installation would be ignored.
+    # Prepares this pod's storage for Kafka. It formats an empty disk, unless that could erase records.
     set -eu
+    trap 'exit 143' TERM
     config=/etc/kafka-k3s/$POD_NAME.properties
     policy=/etc/kafka-k3s/format.policy
     volume=/var/lib/kafka/data
     metadata=/var/lib/kafka/data/kraft
+    # Kafka reads a copy of the ConfigMap from this directory.
+    copy=$*
+
+    refuse() {
+      echo "$@" | tee /dev/termination-log
+      exit 1
+    }
+
     # After a power cut, the time index of a closed segment can end in zeros, and retention would delete that segment.
     # Kafka rebuilds both indexes of a segment whose offset index is missing.
-    for logs in "/var/lib/kafka/data/kraft"; do
-      if [ ! -f "$logs/.kafka_cleanshutdown" ]; then
-        closed=
-        for index in "$logs"/*/*.timeindex; do
-          if [ "${closed%/*}" = "${index%/*}" ] && [ -s "$closed" ] && [ -z "$(tail -c 12 "$closed" | tr -d '\000')" ]; then
-            rm -fv "${closed%.timeindex}.index" || true
-          fi
-          closed=$index
-        done
-      fi
-    done
-    copy=$*
-    # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
+    repair_time_indexes() {
+      [ ! -f "$1/.kafka_cleanshutdown" ] || return 0
+      closed=
+      for index in "$1"/*/*.timeindex; do
+        if [ "${closed%/*}" = "${index%/*}" ] && [ -s "$closed" ] && [ -z "$(tail -c 12 "$closed" | tr -d '\000')" ]; then
+          rm -fv "${closed%.timeindex}.index" || true
+        fi
+        closed=$index
+      done
+    }
+    repair_time_indexes "/var/lib/kafka/data/kraft"
+
+    # After a reboot, the pod keeps its copy, because a newer ConfigMap may not fit this pod.
     if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ] && [ ! -f "$copy/.incomplete" ] &&
       [ -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
       exit 0
     fi
-    # If this disk was used with the agent, keep its holds, and remove the files that would become outdated.
-    if [ -f "$metadata/new-disk" ] || [ -f "$metadata/lost-records" ] || [ -f "$metadata/lineage-conflict" ]; then
-      echo "The agent was holding $POD_NAME back, because its start could erase records." \
-        "Set spec.agent to true again, until the pod is ready." | tee /dev/termination-log
-      exit 1
-    fi
-    for logs in "/var/lib/kafka/data/kraft"; do
-      rm -f "$logs/lineage" "$logs/last-report" "$logs/assignment-before-repair" "$logs"/*/was-in-sync || true
-    done
+
+    # Kafka would ignore the records in any other directory.
     if [ ! -f "$metadata/meta.properties" ]; then
       for other in "$volume"/meta.properties "$volume"/*/meta.properties; do
         if [ -f "$other" ]; then
-          echo "$POD_NAME has a disk with records of another installation: $other." \
-            "To take them over, follow docs/taking-over-disks.md; otherwise give the pod an empty disk." |
-            tee /dev/termination-log
-          exit 1
+          refuse "$POD_NAME has a disk with records of another installation: $other." \
+            "Give the pod an empty disk, or see: mvn kafka-k3s:explain -Dpage=taking-over-disks"
         fi
       done
     fi
+
+    # Once the cluster has formed, a majority of empty controllers would elect a leader and erase the metadata.
     if [ ! -d "$metadata/__cluster_metadata-0" ] && ! grep -qx 'bootstrap=true' "$policy" &&
       grep -q '^process.roles=.*controller' "$config" && ! grep -qx "reformat=$POD_NAME" "$policy"; then
-      echo "$POD_NAME has an empty metadata disk, and the cluster has already formed." \
-        "If the other voters are healthy, add $POD_NAME to spec.reformat in kafka.yaml, commit, and remove it afterwards." |
-        tee /dev/termination-log
-      exit 1
+      refuse "$POD_NAME has an empty metadata disk, and the cluster has already formed." \
+        "If the other controllers are healthy, add $POD_NAME to spec.reformat in kafka.yaml, and remove it afterwards." \
+        "See: mvn kafka-k3s:explain -Dpage=replace-a-disk"
     fi
+
+    # If Kafka elected an empty broker to lead an offline partition, the other replicas would delete their records.
+    others_lead() {
+      id=$(grep '^node.id=' "$config" | grep -o '[0-9]*$')
+      waits="$POD_NAME has an empty disk, and waits until"
+      help="Starting now could erase their replicas. See: mvn kafka-k3s:explain -Dpage=replace-a-disk"
+      if ! partitions=$(timeout 50 /opt/kafka/bin/kafka-topics.sh --command-config /etc/kafka-k3s/client.properties --describe --under-replicated-partitions \
+        --bootstrap-server orders-0.orders.orders.svc.cluster.local:9094,orders-1.orders.orders.svc.cluster.local:9094,orders-2.orders.orders.svc.cluster.local:9094 2>&1); then
+        echo "$waits another broker responds. $help"
+        return 1
+      fi
+      offline=$(echo "$partitions" | grep -E "Leader: (none|$id)[^0-9]+Replicas: ([0-9]+,)*$id([^0-9]|\$)" |
+        grep -c -E 'Replicas: [0-9]+,') || return 0
+      echo "$waits other brokers lead $offline of its partitions. $help"
+      return 1
+    }
+    if [ ! -f "/var/lib/kafka/data/kraft/meta.properties" ]; then
+      until grep -qx 'bootstrap=true' "$policy" || [ -f /tmp/format-anyway ] || others_lead; do
+        sleep 10
+      done
+    fi
+
     /opt/kafka/bin/kafka-storage.sh format --ignore-formatted \
       --cluster-id=q3mBf0RzTkSVh7nXw2LdYA --config "$config"
+
     # Kafka does not sync all files of a new disk, and cannot start if a power cut has emptied one.
     if [ ! -f "$metadata/__cluster_metadata-0/quorum-state" ]; then
       sync "$metadata"/* "$metadata" "$volume"
@@ -245,43 +267,64 @@ data:
   format.policy: |
     bootstrap=true
   in-sync.sh: |
-    #!/bin/sh
-    # The readiness probe of a broker: all of its replicas are in sync. Rolling updates and kubectl drain wait for it.
-    # Once they are, a file says so until Kafka starts again: from then on no tool of Kafka runs here.
-    config="/etc/kafka-k3s/$POD_NAME.properties"
-    in_sync="/tmp/in-sync"
-    read -r process <"/proc/1/stat"
-    set -- $process
-    shift 21
-    if [ -f "$in_sync" ] && read -r since <"$in_sync" && [ "$since" = "$1" ]; then
-      exit 0
-    fi
+    #!/bin/bash
+    # The readiness probe. Rolling updates and kubectl drain wait for it.
+    # Its state is in memory, and belongs to one start of Kafka's process.
+    started=$(cut -d ' ' -f 22 "/proc/1/stat")
+    latest_time="/dev/shm/latest-time.$started"
+    in_sync="/dev/shm/in-sync.$started"
 
     option() {
-      sed -n "s|^$1=||p" "$config" | tail -n 1
+      sed -n "s|^$1=||p" "/etc/kafka-k3s/$POD_NAME.properties" | tail -n 1
     }
+
+    fail() {
+      echo "$POD_NAME $*"
+      exit 1
+    }
+
+    # After a step back, Kafka's timers wait for the clock, so this node would not notice a failed leader.
+    now=${EPOCHSECONDS:-$(date +%s)}
+    latest=$(cat "$latest_time" 2>/dev/null)
+    frozen=$((${latest:-0} - now))
+    if [ "$frozen" -gt 90 ]; then
+      fail "must be restarted, because its clock has stepped back. Kafka's timers are frozen for $frozen seconds."
+    elif [ "$frozen" -lt 0 ]; then
+      echo "$now" >"$latest_time"
+    fi
+
+    # Waits until one of the files changes. After 15 seconds, Kafka has stopped working, and has to catch up again.
+    await_change() {
+      before=$(stat -c '%s %Y' "$@" 2>&1)
+      for _ in $(seq 15); do
+        sleep 1
+        [ "$(stat -c '%s %Y' "$@" 2>&1)" = "$before" ] || return 0
+      done
+      rm -f "$in_sync"
+      return 1
+    }
+
+    # Even an idle quorum appends records, and every node stores them.
+    metadata=$(option metadata.log.dir)
+    await_change "${metadata:-$(option log.dirs | cut -d , -f 1)}"/__cluster_metadata-0/*.log ||
+      fail "has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."
 
     # Kafka opens its port after it has made a directory for each replica.
     files=$(IFS=,; ls $(option log.dirs)) || exit 1
     replicas=$(echo "$files" | grep -v '^__cluster_metadata-' | grep -c -e '-[0-9]*$')
-    behind=0
-    if [ "$replicas" != 0 ]; then
+
+    # The tool starts a JVM, so it runs only until all replicas are in sync.
+    if [ "$replicas" != 0 ] && [ ! -f "$in_sync" ]; then
       id=$(option node.id)
-      listener=$(option inter.broker.listener.name)
-      server=$(option advertised.listeners | tr , '\n' | sed -n "s|^$listener://||p")
-      if ! partitions=$(LOG_DIR="/tmp" KAFKA_HEAP_OPTS=-Xmx64m \
+      server=$(option advertised.listeners | tr , '\n' | sed -n "s|^$(option inter.broker.listener.name)://||p")
+      partitions=$(LOG_DIR="/tmp" KAFKA_HEAP_OPTS=-Xmx192m \
         KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1' \
         timeout 50 /opt/kafka/bin/kafka-topics.sh --command-config /etc/kafka-k3s/client.properties \
-        --bootstrap-server "$server" --describe --under-replicated-partitions 2>&1); then
-        echo "$POD_NAME does not respond to kafka-topics." "$(echo "$partitions" | grep -m 1 -i -e error -e exception)"
-        exit 1
-      fi
+        --bootstrap-server "$server" --describe --under-replicated-partitions 2>&1) ||
+        fail "does not respond to kafka-topics." "$(echo "$partitions" | grep -m 1 -i -e error -e exception)"
       # A partition without a leader waits for another broker, perhaps for the next one of the same update.
       behind=$(echo "$partitions" | grep -E "Leader: [0-9]+[^0-9]+Replicas: ([0-9]+,)*$id([^0-9]|$)" |
         grep -c -v -E "Isr: ([0-9]+,)*$id([^0-9]|$)")
+      [ "$behind" = 0 ] || fail "copies $behind of $replicas partitions"
     fi
-    if [ "$behind" != 0 ]; then
-      echo "$POD_NAME copies $behind of $replicas partitions"
-      exit 1
-    fi
-    echo "$1" >"$in_sync"
+    touch "$in_sync"

@@ -18,6 +18,7 @@ data:
     # The desired state of the cluster. Users that are not listed here lose their access.
     default min.insync.replicas=2
     undeclared revoke
+    factor 3
     inherited brokers=0,1,2 cleanup.policy=delete delete.retention.ms=86400000 min.compaction.lag.ms=0 retention.bytes=536870912 retention.ms=259200000
     login scram-sha-512
     # begin billing

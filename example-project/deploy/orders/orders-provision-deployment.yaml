@@ -29,7 +29,7 @@ spec:
         kafka-k3s/provision: "true"
       annotations:
         kafka-k3s/config-sha256: |
-          387664731a926ed076ec353baa0e2d416b716262000e3a499d0e70445d2b9ac7
+          24feb959f06319d1059d7da5bbb582c93ebf6c6142b6c954a2930656d1ec83ba
           # begin billing
           da510b7167c9c6c2
           # end billing

@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/restarter: "true"
       annotations:
-        kafka-k3s/config-sha256: 082c855af8aa76b0d8627b8d3998c66d87d75e00eca2f2df6345db481c096085
+        kafka-k3s/config-sha256: 350796e01297d4c8097309dfedbb2dea9167286c61cb8c0328946622210390e6
     spec:
       serviceAccountName: orders-restarter
       automountServiceAccountToken: true
@@ -57,7 +57,10 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=9dfa6386c7
+            - orders=19d473c5c8
+          env:
+            - name: TLS_SECRETS
+              value: orders 9094 /etc/kafka-k3s-certificates/orders-tls
           resources:
             requests:
               cpu: 20m
@@ -85,6 +88,9 @@ spec:
               readOnly: true
             - name: tmp
               mountPath: /tmp
+            - name: certificate-0
+              mountPath: /etc/kafka-k3s-certificates/orders-tls
+              readOnly: true
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: program
@@ -93,6 +99,15 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 16Mi
+        - name: certificate-0
+          secret:
+            secretName: orders-tls
+            items:
+              - key: ca.crt
+                path: ca.crt
+              - key: tls.crt
+                path: tls.crt
+            optional: true
   progressDeadlineSeconds: 604800
   strategy:
     type: RollingUpdate

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 9dfa6386c7
+    kafka-k3s/rollout: 19d473c5c8
     kafka-k3s/defaults: "16"
     kafka-k3s/agent: "false"
     kafka-k3s/pods: orders-0 orders-1 orders-2
@@ -130,7 +130,7 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-XX:+ExitOnOutOfMemoryError
+            - KAFKA_OPTS=-Dsun.net.inetaddr.stale.ttl=604800 -XX:+ExitOnOutOfMemoryError
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties
@@ -164,11 +164,11 @@ spec:
           readinessProbe:
             exec:
               command:
-                - /bin/sh
+                - /bin/bash
                 - /etc/kafka-k3s/in-sync.sh
             periodSeconds: 10
-            timeoutSeconds: 60
-            failureThreshold: 3
+            timeoutSeconds: 70
+            failureThreshold: 2
           livenessProbe:
             tcpSocket:
               port: replication-tls
@@ -211,6 +211,12 @@ spec:
         - name: config-copy
           emptyDir:
             sizeLimit: 16Mi
+      dnsConfig:
+        options:
+          - name: attempts
+            value: "1"
+          - name: timeout
+            value: "1"
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
