@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,12 +57,17 @@ class HistoriesTest {
   @Test
   void greenBuildHoldsForTheClusterThatItsHistoryLeaves() throws IOException {
     int count = Integer.getInteger("kafka-k3s.histories", 100);
+    int histories = 0;
     int green = 0;
     int checkedFailures = 0;
     int named = 0;
     List<String> violations = new ArrayList<>();
-    for (int seed = 0; seed < count; seed++) {
+    // Seed 430 drains so many brokers that some of them must keep replicas.
+    for (int seed : IntStream.concat(IntStream.range(0, count), IntStream.of(430))
+        .distinct()
+        .toArray()) {
       History history = new History(seed);
+      histories++;
       green += history.run() ? 1 : 0;
       history.findViolation().ifPresent(violations::add);
       checkedFailures += history.checkedFailures;
@@ -70,7 +76,7 @@ class HistoriesTest {
 
     System.out.printf(
         "%s histories, %s green in every commit, %s failures checked, %s with a named condition, %s violations%n",
-        count, green, checkedFailures, named, violations.size());
+        histories, green, checkedFailures, named, violations.size());
     assertEquals("", String.join("\n\n", violations.stream().limit(3).toList()));
     assertTrue(green > 0 && checkedFailures > 0);
   }

@@ -145,10 +145,7 @@ record FailureModel(
     int[] inRack = new int[countRacks()];
     long bits = 0;
     // A draining broker keeps its replicas only if too few other brokers can take them.
-    int staying = podGroups.stream()
-        .filter(kind -> kind.isBroker() && !kind.isDraining())
-        .mapToInt(PodGroup::size)
-        .sum();
+    int staying = countBrokers() - countDraining(podGroupSizes());
     for (int kind = 0; kind < podGroups.size(); kind++) {
       boolean isEmptied = podGroups.get(kind).isDraining() && staying >= topicGroup.replicas();
       if (podGroups.get(kind).isBroker() && !isEmptied) {
@@ -158,6 +155,16 @@ record FailureModel(
     }
     if (topicGroup.replicas() > countBrokers()) {
       visitor.visit(new int[podGroups.size()], topicGroup.toAffectedComponent());
+      return;
+    }
+    if (staying < topicGroup.replicas()) {
+      // Every staying broker has a replica, whatever its rack. Draining brokers keep the others.
+      int kept = topicGroup.replicas() - staying;
+      sets.forEachSet(bits, lostReplicas, pods -> {
+        if (countDraining(pods) <= kept) {
+          visitor.visit(pods, topicGroup.toAffectedComponent());
+        }
+      });
       return;
     }
     ReplicaPlacement placement = new ReplicaPlacement(inRack, topicGroup.replicas());
@@ -173,6 +180,14 @@ record FailureModel(
         visitor.visit(pods, topicGroup.toAffectedComponent());
       }
     });
+  }
+
+  private int countDraining(int[] pods) {
+    int draining = 0;
+    for (int kind = 0; kind < pods.length; kind++) {
+      draining += podGroups.get(kind).isDraining() ? pods[kind] : 0;
+    }
+    return draining;
   }
 
   int[] podGroupSizes() {

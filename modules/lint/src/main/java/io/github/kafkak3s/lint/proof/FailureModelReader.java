@@ -217,7 +217,7 @@ final class FailureModelReader {
   }
 
   private boolean isDraining(KafkaNode node) {
-    return drainingIds.contains(node.nodeId().orElseThrow());
+    return node.isBroker() && drainingIds.contains(node.nodeId().orElseThrow());
   }
 
   private boolean isVoter(KafkaNode node) {
