@@ -14,7 +14,7 @@ import java.util.Optional;
  * records. It has two scenarios, and reads all records before and after each of them.
  *
  * <p>In the first scenario, the brokers that hold all replicas of one partition lose their disks
- * together. It runs only if this is the smallest failure that loses data.
+ * together. It runs only if such partitions are the first to lose data.
  *
  * <p>In the second scenario, all quorum voters stop, and a majority of them restart first, with
  * empty volumes. If these voters format the volumes, they elect a leader with an empty log, and the
@@ -52,14 +52,15 @@ final class DiskLossStep implements StepRunner {
   }
 
   /**
-   * Returns the brokers that hold all replicas of one partition. Returns an empty list if losing a
-   * smaller set of disks, or the quorum's disks, would already lose data.
+   * Returns the brokers that hold all replicas of one partition. Returns an empty list if other
+   * topics, or the quorum, would lose data first. All replicas are in sync here, so fewer disks
+   * would lose nothing.
    */
   private List<String> smallestReplicaSet() {
     Optional<Integer> size = model
         .smallestFailureThatLosesRecords()
         .filter(each -> !each.cause().isQuorum())
-        .map(MinimalFailure::size);
+        .map(each -> each.cause().replicas());
     return context.recorder().replicasByPartition().values().stream()
         .map(Replicas::all)
         .filter(copies -> size.equals(Optional.of(copies.size())) && model.isVoterMinority(copies))

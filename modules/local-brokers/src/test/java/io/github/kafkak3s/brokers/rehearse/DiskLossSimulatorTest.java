@@ -77,8 +77,8 @@ class DiskLossSimulatorTest {
     assertEquals(Optional.of("durability: 1 node failure"), claims.get(0).guarantee());
     assertEquals(Optional.of(true), claims.get(0).model());
     assertEquals(Optional.of(true), claims.get(0).observed());
-    // Losing all three disks would destroy the cluster, so this case is predicted but not observed.
-    assertEquals("kafka-0, kafka-1 and kafka-2 lose their disks", claims.get(1).event());
+    // Two lost disks can lose records, so this case is predicted but not observed.
+    assertEquals("kafka-0 and kafka-1 lose their disks", claims.get(1).event());
     assertEquals(Optional.empty(), claims.get(1).guarantee());
     assertEquals(Optional.of(false), claims.get(1).model());
     assertEquals(Optional.empty(), claims.get(1).observed());
@@ -88,22 +88,20 @@ class DiskLossSimulatorTest {
   }
 
   @Test
-  void emptiesDisksOfTwoReplicasAndOneVoter() throws Exception {
+  void emptiesDisksOfOneReplicaAndOneVoter() throws Exception {
     DiskLossSimulator disks = startClusterAndCreateSimulator("dedicated");
     fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
     fake.recorder.recordQuorumLeader(fake.pod("orders-controllers-1").id(), 0);
     assertEquals(
-        List.of(List.of("orders-brokers-1", "orders-brokers-0"), List.of("orders-controllers-1")),
+        List.of(List.of("orders-brokers-1"), List.of("orders-controllers-1")),
         disks.plannedPodSets());
-    killAndRestart(disks, "orders-brokers-1");
+    killAndRestart(disks, "orders-brokers-0");
     assertEquals(List.of(), podsWithEmptiedDisks());
     killAndRestart(disks, "orders-brokers-2", "orders-controllers-1");
     killAndRestart(disks, "orders-controllers-0", "orders-controllers-2");
     killAndRestart(disks, "orders-brokers-0", "orders-brokers-1", "orders-controllers-1");
     killAndRestart(disks, "orders-brokers-0", "orders-brokers-1");
-    assertEquals(
-        List.of("orders-controllers-1", "orders-brokers-1", "orders-brokers-0"),
-        podsWithEmptiedDisks());
+    assertEquals(List.of("orders-controllers-1", "orders-brokers-1"), podsWithEmptiedDisks());
   }
 
   @Test
@@ -147,10 +145,11 @@ class DiskLossSimulatorTest {
   void neverEmptiesDisksOfVoterMajority() throws Exception {
     DiskLossSimulator disks = startClusterAndCreateSimulator("smallest", 2);
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
-    killAndRestart(disks, "kafka-2");
+    killAndRestart(disks, "kafka-0", "kafka-2");
+    assertEquals(List.of("kafka-2"), podsWithEmptiedDisks());
     assertEquals(
-        List.of("the guarantee \"durability: 2 node failures\", because the controllers could"
-            + " not form a quorum again after losing that many disks"),
+        List.of(
+            "the guarantee \"durability: 2 node failures\", because lint predicts that records would be lost. Only the optional step \"disks\" tests that case"),
         disks.untestedGuarantees());
   }
 }

@@ -159,7 +159,7 @@ class RehearsalAllReleasesTest {
         diskLossPredictions(rehearsal, 1).map(Prediction::observed).toList());
     assertEquals(
         List.of(Optional.empty()),
-        diskLossPredictions(rehearsal, 3).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 2).map(Prediction::observed).toList());
   }
 
   /** Returns the predictions for losing the given number of disks together. */
@@ -195,7 +195,7 @@ class RehearsalAllReleasesTest {
     assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(
         List.of(Optional.of(true)),
-        diskLossPredictions(rehearsal, 2).map(Prediction::observed).toList());
+        diskLossPredictions(rehearsal, 1).map(Prediction::observed).distinct().toList());
     assertEquals(
         List.of(Optional.of(false)),
         diskLossPredictions(rehearsal, 3).map(Prediction::observed).toList());
