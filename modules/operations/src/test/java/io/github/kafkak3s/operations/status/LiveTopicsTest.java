@@ -41,7 +41,7 @@ class LiveTopicsTest {
       smallest | changelog | 0,1,2 | 3 | KK3501
       smallest | changelog | 0,1,2 | 2 | ''
       smallest | changelog | 0,1   | 1 | ''
-      smallest | __own     | 0     | 1 | ''
+      smallest | __own     | 0     | 1 | KK3503
       single   | changelog | 0     | 1 | ''
       """)
   void warnsIfUndeclaredTopicCannotSurviveARestart(

@@ -47,16 +47,17 @@ class PendingMovesTest {
     return lines;
   }
 
+  /** Both partitions also get a third replica, which is the default of their declared topic. */
   @Test
   void countsRunningAndQueuedMovesDuringDrain() throws Exception {
     List<String> lines = statusOutput("broker-draining", DRAINING_STATE);
     int start = lines.indexOf("  partitions: 2, all in sync");
     assertEquals(
         List.of(
-            "  move: 2 partitions and 5.0 GiB left, which takes 42 min or more at 1.0 MiB/s per broker",
+            "  move: 2 partitions and 11.0 GiB left, which takes 62 min or more at 1.0 MiB/s per broker",
             "  broker        replicas  size     disk used         state",
             "  kafka-0       1         4.0 GiB  20 % of 20.0 GiB  receiving",
-            "  kafka-1       1         2.0 GiB  10 % of 20.0 GiB",
+            "  kafka-1       1         2.0 GiB  10 % of 20.0 GiB  receiving",
             "  kafka-2       1         1.0 GiB  5 % of 20.0 GiB   receiving",
             "  kafka-more-0  2         6.0 GiB  30 % of 20.0 GiB  draining"),
         lines.subList(start + 1, start + 7));
