@@ -113,8 +113,14 @@ class AgentDefaultsLintTest {
   @CsvSource({"agent: true, ''", "agent: false; bootstrap: false, ''", "agent: false, KK3508 error"
   })
   void reportsGuaranteeThatNeedsTheAgent(String fields, String expected) throws IOException {
+    // Every replica acknowledges, so that only the controllers can lose records with two disks.
+    String replication =
+        "podDisruptionBudget: 1; config: {min.insync.replicas: 3, transaction.state.log.min.isr: 3, share.coordinator.state.topic.min.isr: 3}";
     assertEquals(
-        expected, lint(fields + "; guarantees: {durability: {nodeFailures: 2}}", "KK3508"));
+        expected,
+        lint(
+            fields + "; " + replication + "; guarantees: {durability: {nodeFailures: 2}}",
+            "KK3508"));
   }
 
   private String lint(String field, String rules) throws IOException {
