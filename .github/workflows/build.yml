@@ -137,7 +137,7 @@ jobs:
           - StuckJobsE2E,UpgradeGoalE2E
           - CaRotationE2E,QuickstartE2E
           - EverydayChangesE2E
-          - RestarterE2E
+          - RestarterE2E,RenewalRestartsE2E
           - RestarterPoolsE2E,RestarterGrowthE2E
           - KeptFilesE2E,OldMetadataE2E
           - CertificateE2E,ListenerCertificateE2E
