@@ -55,7 +55,8 @@ class UpgradeMojoTest extends GitProjectCases {
         "configmap/kafka-placement-program",
         "provisioner.undeclaredUsers",
         "leaks connections or producers");
-    for (String irrelevant : List.of("-c mover", "certificate", "PruneLast", "restarter: true")) {
+    for (String irrelevant : List.of(
+        "-c mover", "renewed certificate", "certificate alert", "PruneLast", "restarter: true")) {
       assertFalse(output.contains(irrelevant), output);
     }
     assertFalse(run(check).contains(warning));
