@@ -37,6 +37,8 @@ public final class Provisioner {
    */
   private static final Set<Kind> OMITTED_LINES = EnumSet.of(
       Kind.CONTROLLER,
+      Kind.FACTOR,
+      Kind.RACK,
       Kind.ADDED,
       Kind.DRAIN,
       Kind.REMOVED,
