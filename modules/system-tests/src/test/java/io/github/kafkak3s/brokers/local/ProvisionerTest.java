@@ -94,6 +94,7 @@ class ProvisionerTest {
             + "topic orders partitions=6 replicas=1 min.insync.replicas=1 retention.ms=5\n",
         Provisioner.adaptStateToLocalCluster(
             StateFile.parse("default min.insync.replicas=2\nhistory guarded\nrestore 1a\ndrain 2\n"
+                + "factor 3\nrack 0 a\n"
                 + "topic orders partitions=6 replicas=3 min.insync.replicas=2 retention.ms=5\n"),
             1));
   }
