@@ -121,10 +121,11 @@ record ObjectChanges(
     List<Detail> details = new ArrayList<>(FieldDifferences.between(was, now));
     details.removeIf(detail -> isDescribedElsewhere(now, detail));
 
-    if (now.hasKind("PrometheusRule")) {
-      details.replaceAll(detail -> detail.property().startsWith("spec.groups")
-          ? detail.describedAs("changes its alerts")
-          : detail);
+    List<Detail> alerts =
+        now.hasKind("PrometheusRule") ? AlertChanges.between(was, now) : List.of();
+    if (!alerts.isEmpty()) {
+      details.removeIf(detail -> detail.property().startsWith(AlertChanges.FIELD));
+      details.addAll(alerts);
     }
     Optional<Detail> newPolicy = AdmissionPolicyChanges.describeVersion(was, now);
     if (!patchedNames.contains(withoutHash(now.name()))) {

@@ -46,7 +46,7 @@ public enum BundledProgram {
       Part.RESTARTER,
       "calls the Kubernetes API, and has no Kafka credentials",
       "evict or delete outdated Kafka pods",
-      "without the agent, read the certificates that Kafka presents, and evict the pods after a renewal",
+      "read Kafka's public certificates, and after a renewal evict the pods that have no agent",
       "delete backup Jobs that cannot start");
 
   /**
