@@ -1,6 +1,7 @@
 package io.github.kafkak3s.e2e;
 
 import static io.github.kafkak3s.faults.schedule.Schedule.CHECKLIST;
+import static io.github.kafkak3s.faults.schedule.Schedule.STARTER;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
@@ -31,8 +32,8 @@ final class FaultSite {
   private int runs;
 
   /**
-   * Takes {@code checklist} with its variants, {@code released/<case>}, or the name of a file in
-   * faults/clusters.
+   * Takes {@code checklist} with its variants, {@code init}, {@code released/<case>}, or the name
+   * of a file in faults/clusters.
    */
   FaultSite(String name, Set<Variant> variants) throws IOException {
     this.name = name;
@@ -41,8 +42,11 @@ final class FaultSite {
     this.lab = Lab.withOneServer(cluster);
   }
 
-  /** A released bundle cannot be generated again, so it keeps the namespace of its kafka.yaml. */
+  /** The starter and a released bundle are deployed unchanged, so they keep their namespaces. */
   private static String namespaceOf(String name) throws IOException {
+    if (name.equals(STARTER)) {
+      return "kafka";
+    }
     if (!name.startsWith(RELEASED)) {
       return "drill-" + name;
     }
@@ -57,6 +61,10 @@ final class FaultSite {
     clientNamespace = cluster.createNamespace("shop");
     if (name.startsWith(RELEASED)) {
       project().copyReleasedCase(name.substring(RELEASED.length()));
+    } else if (name.equals(STARTER)) {
+      Files.delete(project().directory().resolve("kafka.yaml"));
+      project().mvn("init", "-Dkafka-k3s.name=kafka");
+      project().mvn("generate");
     } else {
       project()
           .write(
@@ -68,11 +76,10 @@ final class FaultSite {
       project().mvn("generate");
     }
     createVolumeDirectories();
-    project().mvn("secrets");
     cluster.applyManifests();
     if (name.equals(BLOCKED_AT_FIRST)) {
       startPodsWithoutNetwork();
-    } else {
+    } else if (hasSecrets()) {
       createSecrets();
     }
     if (name.equals(CHECKLIST)) {
@@ -87,8 +94,14 @@ final class FaultSite {
     isReusable = true;
   }
 
+  /** Returns whether the cluster has TLS, and the superuser {@code shop}. */
+  boolean hasSecrets() {
+    return !name.equals(STARTER);
+  }
+
   /** Lets the pods start, which wait for their Secrets. */
   private void createSecrets() {
+    project().mvn("secrets");
     sh("kubectl create -f target/kafka-k3s/secrets/kafka");
   }
 

@@ -99,14 +99,16 @@ record KafkaProcess(Lab lab, int node, Path process, Properties config) {
 
   /** Runs a tool such as {@code kafka-topics --list} against this broker, as a superuser. */
   String runTool(String toolAndArguments) {
+    String listener = config.getProperty("inter.broker.listener.name");
     String server = config
         .getProperty("advertised.listeners")
-        .replaceFirst(".*REPLICATION_TLS://([^,]+).*", "$1");
-    return exec(": </dev/tcp/127.0.0.1/9094 && KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/"
+        .replaceFirst(".*" + listener + "://([^,]+).*", "$1");
+    String port = server.substring(server.lastIndexOf(':') + 1);
+    String credentials =
+        listener.equals("REPLICATION") ? "" : " --command-config /etc/kafka-k3s/client.properties";
+    return exec(": </dev/tcp/127.0.0.1/" + port + " && KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/"
         + toolAndArguments.replaceFirst(
-            " ",
-            ".sh --bootstrap-server " + server
-                + " --command-config /etc/kafka-k3s/client.properties "));
+            " ", ".sh --bootstrap-server " + server + credentials + " "));
   }
 
   void signal(String signal) {

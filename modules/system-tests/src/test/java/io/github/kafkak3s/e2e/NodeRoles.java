@@ -21,6 +21,7 @@ record NodeRoles(FaultSite site, String prefix) {
   /** Returns the node for a role of the step {@code let}. */
   int find(String role) {
     return switch (role) {
+      case "1", "2", "3" -> Integer.parseInt(role);
       case "controller" -> activeController().node();
       case "follower" -> activeController().node() % Lab.KAFKA_NODES.size() + 1;
       case "last-leader" -> findLastLeader();

@@ -135,6 +135,8 @@ final class StepRunner {
                     Stream.of(step.arguments().split(" ")).skip(1).toArray(String[]::new)));
       case FOLLOW_ADVICE -> followAdvice(step.arguments());
       case RUN_ADVICE -> runAdvice(step.arguments());
+      case RUNBOOK -> query(step, () -> new RunbookSteps(site).runInProject(step));
+      case RUNBOOK_ON_DISK -> query(step, () -> new RunbookSteps(site).runInLogDirectory(step));
       case CRICTL_CHECK -> query(step, () -> checkWithCrictl(step.nodes().get(0)));
       case NEW_CLIENTS -> workload.writeWithNewClients(Integer.parseInt(step.arguments()));
     }

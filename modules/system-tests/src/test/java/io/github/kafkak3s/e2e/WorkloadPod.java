@@ -4,6 +4,7 @@ import io.github.kafkak3s.faults.history.WorkloadTopic;
 import io.github.kafkak3s.faults.workload.Workload;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +16,19 @@ record WorkloadPod(FaultSite site, Path directory, String prefix, List<WorkloadT
   private static final String PINNED_MARK = "pinned-by-test";
 
   void start() throws IOException {
-    String properties = site.namespace()
-        .kubectl("get", "secret", "kafka-user-shop", "-o=jsonpath={.data.client\\.properties}");
-    Files.write(directory.resolve("client.properties"), Base64.getDecoder().decode(properties));
+    Files.writeString(directory.resolve("client.properties"), readClientProperties());
     List<String> arguments = new ArrayList<>(List.of(prefix));
     topics.forEach(topic -> arguments.add(topic.name()));
     pod().start(Workload.class, "-XX:TieredStopAtLevel=1", arguments);
+  }
+
+  private String readClientProperties() {
+    if (!site.hasSecrets()) {
+      return "bootstrap.servers=kafka-bootstrap." + site.namespace().name() + ":9092\n";
+    }
+    String encoded = site.namespace()
+        .kubectl("get", "secret", "kafka-user-shop", "-o=jsonpath={.data.client\\.properties}");
+    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
   }
 
   void delete() {

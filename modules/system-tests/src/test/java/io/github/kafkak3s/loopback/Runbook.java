@@ -30,7 +30,7 @@ public record Runbook(String page, List<String> blocks) {
   }
 
   /** Extracts the {@code sh} code blocks from the text of a page. */
-  static Runbook of(String page, String text) {
+  public static Runbook of(String page, String text) {
     return parse(page, text, "sh");
   }
 

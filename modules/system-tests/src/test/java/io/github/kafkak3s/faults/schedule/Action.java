@@ -17,7 +17,7 @@ public enum Action implements Verb {
   CLIENT_DNS("on|off"),
   ENFORCE_POLICIES(""),
   SNAPSHOT(NODES),
-  LET("[a-z]+ (controller|follower|last-leader|leader [a-z]+-[0-9])"),
+  LET("[a-z]+ ([1-3]|controller|follower|last-leader|leader [a-z]+-[0-9])"),
   NO_PROMISE(""),
   ALLOW_LOSS(DURATION),
   NO_WRITES(DURATION),
@@ -44,6 +44,8 @@ public enum Action implements Verb {
   MVN(".+"),
   FOLLOW_ADVICE(".+"),
   RUN_ADVICE(".+"),
+  RUNBOOK("\\S+ \\S+ .+"),
+  RUNBOOK_ON_DISK("\\S+ \\S+ .+"),
   CRICTL_CHECK("[1-3]"),
   NEW_CLIENTS("[1-9][0-9]?");
 

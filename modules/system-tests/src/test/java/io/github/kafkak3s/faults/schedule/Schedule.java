@@ -35,6 +35,9 @@ public record Schedule(
   /** The name of the default cluster, which is the one in docs/production.md. */
   public static final String CHECKLIST = "checklist";
 
+  /** The name of the cluster that the goal init writes. */
+  public static final String STARTER = "init";
+
   private static final String WITHOUT_AGENT = "+no-agent";
   private static final Pattern CONDITIONAL_LINE = Pattern.compile("\\[(agent|no-agent)] (.+)");
   private static final Pattern EXPECT = Pattern.compile("(expect|allow) ([a-z]+) ~ (.+)");

@@ -33,7 +33,7 @@ class ScheduleTest {
     for (String name : Schedule.names()) {
       String cluster = Schedule.load(name).cluster();
       assertTrue(
-          cluster.equals(Schedule.CHECKLIST)
+          List.of(Schedule.CHECKLIST, Schedule.STARTER).contains(cluster)
               || Files.exists(
                   Schedule.DIRECTORY.resolveSibling("clusters").resolve(cluster + ".yaml"))
               || Files.exists(CaseFiles.groupDirectory("released").resolveSibling(cluster)),

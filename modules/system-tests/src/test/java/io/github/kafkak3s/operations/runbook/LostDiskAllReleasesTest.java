@@ -74,7 +74,8 @@ class LostDiskAllReleasesTest {
     LoopbackKubectl kubectl = cluster.kubectl();
     long begin = System.nanoTime();
     assertEquals(
-        "kubectl -n shop delete pvc data-orders-1 --wait=false\nkubectl -n shop delete pod orders-1\n",
+        "kubectl -n shop annotate pvc data-orders-1 kafka-k3s/delete=yes\n"
+            + "kubectl -n shop delete pvc data-orders-1 --wait=false\nkubectl -n shop delete pod orders-1\n",
         page.findBlock("delete pvc"));
     loseDisk(cluster, page, kubectl);
     traffic.awaitWrites();
