@@ -72,7 +72,9 @@ record ListType<T>(ValueType<T> item) implements ValueType<List<Located<T>>> {
 
   @Override
   public String describeForReferencePage(Map<String, String> types) {
-    return "a list; each item is " + item.describeForReferencePage(types);
+    return item instanceof SectionType
+        ? "a list of maps"
+        : "a list; each item is " + item.describeForReferencePage(types);
   }
 
   @Override

@@ -137,7 +137,7 @@ record MapType<T>(ValueType<String> key, ValueType<T> value)
 
   @Override
   public String describeForReferencePage(Map<String, String> types) {
-    return "a map; each key is %s, and each value is %s"
+    return "a map from %s to %s"
         .formatted(key.describeForReferencePage(types), value.describeForReferencePage(types));
   }
 

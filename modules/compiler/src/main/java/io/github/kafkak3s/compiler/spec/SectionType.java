@@ -193,7 +193,7 @@ final class SectionType<M extends SpecSection<M>> implements ValueType<M> {
 
   @Override
   public String describeForReferencePage(Map<String, String> types) {
-    return "a map of fields";
+    return "a map";
   }
 
   @Override

@@ -23,6 +23,7 @@ final class KafkaYamlReferencePage {
       metadata: {name: kafka, namespace: kafka}
       spec:
         version: 4.3.1
+        agent: false
         nodePools:
           kafka: {replicas: 3, storage: {size: 10Gi}}
       ```
@@ -51,23 +52,16 @@ final class KafkaYamlReferencePage {
       If it is present, only the environments are compiled, each into a directory with its name
       ([environments.md](environments.md)).
 
-      ```yaml
-      environments:
-        dev: {spec: {nodePools: {kafka: {replicas: 1}}}}
-        prod: {metadata: {namespace: kafka-prod}}
-      ```
-
       ## How long records are kept
 
       By default, Kafka keeps records for 168 hours and up to `log.retention.bytes` per partition, then deletes the oldest. The
       default size is derived from the volume size, so that four full partitions use 80% of a volume. It is lower if
       `num.partitions` puts more than four partitions of a topic on a volume. For 10Gi, the limit is 1.5 GiB.
-      If many topics grow that large, set a lower limit.
 
       A new cluster has segments of 128 MiB, which shortens recovery and backups. They are smaller on tiny volumes, and larger above
       512Gi per broker, for larger requests and with tiered storage.
 
-      Set `log.retention.bytes` in `config` to override the default. If `config` sets a retention time above 168 hours, there is
+      If many topics grow that large, set a lower `log.retention.bytes` in `config`. If `config` sets a retention time above 168 hours, there is
       no default size limit. To keep all records of a topic, set `retention.bytes: -1` and `retention.ms: -1` in its `config`;
       KK6002 then warns that the topic may fill the disk.
 
