@@ -78,7 +78,7 @@ public final class RunbookPage {
         text -> names.host(text.charAt("kafka-".length()) - '0'));
     replacements.put("data-kafka-[0-9]", text -> names.pvcNames(parseLastDigit(text)));
     replacements.put(
-        "(?<=--controller-id |--entity-name |Isr: )[0-9](?!\\w)",
+        "(?<=--broker-id |--controller-id |--entity-name |Isr: )[0-9](?!\\w)",
         text -> names.nodeId(parseLastDigit(text)));
     replacements.put("(?<![\\w.-])kafka-[0-9](?!\\w)", text -> names.pod(parseLastDigit(text)));
     replacements.put("(?<![\\w.-])kafka-tls\\b", text -> names.certificateSecretName());

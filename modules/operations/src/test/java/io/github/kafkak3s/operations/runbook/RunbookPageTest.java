@@ -138,6 +138,14 @@ class RunbookPageTest {
         "drain: [events-brokers-1]");
   }
 
+  @Test
+  void listsHangingTransactionsOfHealthyBroker() throws IOException {
+    assertContainsAll(
+        adaptedPage("power-cut", "smallest", "kafka-0"), "find-hanging --broker-id 1\n");
+    assertContainsAll(
+        adaptedPage("power-cut", "cert-manager", null), "find-hanging --broker-id 100\n");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {DISK_RUNBOOK, "kubernetes-nodes"})
   void warnsThatSingleBrokerHoldsTheOnlyCopy(String name) throws IOException {
