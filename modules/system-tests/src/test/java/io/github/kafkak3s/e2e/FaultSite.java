@@ -76,6 +76,10 @@ final class FaultSite {
       project().mvn("generate");
     }
     createVolumeDirectories();
+    if (hasSecrets()) {
+      // The goal creates no backup password once the backup objects have been applied.
+      project().mvn("secrets");
+    }
     cluster.applyManifests();
     if (name.equals(BLOCKED_AT_FIRST)) {
       startPodsWithoutNetwork();
@@ -101,7 +105,6 @@ final class FaultSite {
 
   /** Lets the pods start, which wait for their Secrets. */
   private void createSecrets() {
-    project().mvn("secrets");
     sh("kubectl create -f target/kafka-k3s/secrets/kafka");
   }
 
