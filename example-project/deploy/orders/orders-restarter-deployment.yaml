@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=19d473c5c8
+            - orders=ea05cff778
           env:
             - name: TLS_SECRETS
               value: orders 9094 /etc/kafka-k3s-certificates/orders-tls

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 19d473c5c8
+    kafka-k3s/rollout: ea05cff778
     kafka-k3s/defaults: "16"
     kafka-k3s/agent: "false"
     kafka-k3s/pods: orders-0 orders-1 orders-2
@@ -131,6 +131,20 @@ spec:
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
             - KAFKA_OPTS=-Dsun.net.inetaddr.stale.ttl=604800 -XX:+ExitOnOutOfMemoryError
+            - /bin/bash
+            - -c
+            - |
+              # Kafka erases a log if it runs out of space while recovering it, so it must not start on a full disk.
+              require_space() {
+                free=$(stat -f -c '%a * %S' "$1") || return 0
+                [ $((free / 1048576)) -lt 64 ] || return 0
+                echo "$POD_NAME cannot start: No space left on device. Kafka needs 64 MiB in $1."
+                echo "See: mvn kafka-k3s:explain -Dpage=full-disks"
+                exit 1
+              }
+              require_space /var/lib/kafka/data
+              exec "$@"
+            - bash
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties

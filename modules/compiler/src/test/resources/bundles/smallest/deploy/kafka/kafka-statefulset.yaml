@@ -130,6 +130,20 @@ spec:
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
             - KAFKA_OPTS=-javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME).properties,/tmp/readiness -XX:+ExitOnOutOfMemoryError -Dkafka-k3s.recovery=true -Dkafka-k3s.diskWatchdog=true -Dkafka-k3s.producerIdLimit=true -Dkafka-k3s.hostsFile=/tmp/peer-hosts -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true
             - USAGE_PORT=9309
+            - /bin/bash
+            - -c
+            - |
+              # Kafka erases a log if it runs out of space while recovering it, so it must not start on a full disk.
+              require_space() {
+                free=$(stat -f -c '%a * %S' "$1") || return 0
+                [ $((free / 1048576)) -lt 64 ] || return 0
+                echo "$POD_NAME cannot start: No space left on device. Kafka needs 64 MiB in $1."
+                echo "See: mvn kafka-k3s:explain -Dpage=full-disks"
+                exit 1
+              }
+              require_space /var/lib/kafka/data
+              exec "$@"
+            - bash
             - /opt/kafka/bin/kafka-server-start.sh
           args:
             - /etc/kafka-k3s/$(POD_NAME).properties

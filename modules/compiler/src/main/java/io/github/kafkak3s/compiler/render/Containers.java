@@ -14,11 +14,13 @@ import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
+import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.manifests.nodes.Agent;
 import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
+import io.github.kafkak3s.manifests.start.FreeSpaceCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,6 +116,10 @@ public final class Containers {
       command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
     }
     UsagePort.of(cluster).ifPresent(port -> command.add(Agent.PORT_VARIABLE + "=" + port));
+    if (cluster.has(Feature.FREE_SPACE_CHECK)) {
+      command.addAll(FreeSpaceCheck.command(
+          pool.storage().pvcTemplateNames().stream().map(Storage::mountPath).toList()));
+    }
     command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
   }

@@ -197,6 +197,7 @@ public record OutdatedParts(Cluster cluster) {
           STUCK_JOB_GRACE_PERIOD,
           POLICY_FINALIZER,
           POLICY_REQUIRES_DRAIN,
+          FREE_SPACE_CHECK,
           IGNORED_OLD_VOLUMES -> true;
     };
   }

@@ -281,6 +281,10 @@ public enum Feature {
       .fixes(
           "A broker that starts with an empty disk can erase the replicas of offline partitions.")),
 
+  FREE_SPACE_CHECK(pods(Level.UNATTENDED_KAFKA)
+      .protects(Concern.RECORDS)
+      .effect("Kafka does not start while a volume has less than 64 MiB free.")
+      .fixes("From Kafka 4.0, a restart on a full disk can erase records and all topics.")),
   LISTENER_CERTIFICATE_ALERT(pods(Level.UNATTENDED_KAFKA)
       .effect("With metrics.alerts, the certificate alert covers every listener.")
       .fixes("No alert fires before the certificate of an external listener expires.")),

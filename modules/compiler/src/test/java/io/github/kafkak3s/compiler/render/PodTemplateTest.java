@@ -157,8 +157,9 @@ class PodTemplateTest {
                 + " -Dsun.net.inetaddr.ttl=1 -Dkafka-k3s.peerChecks=true"
                 + " -Dkafka-k3s.startProgress=true -Dkafka-k3s.spaceGuard=true -XX:+UseZGC -Da=b",
             "USAGE_PORT=9309",
-            "/opt/kafka/bin/kafka-server-start.sh"),
-        command.subList(command.size() - 3, command.size()));
+            "/bin/bash"),
+        command.subList(command.indexOf("-c") - 3, command.indexOf("-c")));
+    assertEquals("/opt/kafka/bin/kafka-server-start.sh", command.get(command.size() - 1));
   }
 
   @Test

@@ -379,6 +379,9 @@ final class LaunchTracer {
       // parameter.
       List<LocatedWord> positional =
           arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
+      if (!positional.isEmpty() && FreeSpaceCheck.isScript(word.text().raw())) {
+        return traceCommand(positional, scalars, depth + 1);
+      }
       YamlScalar scalar = word.valueIfKnown().map(scalars::get).orElse(null);
       LocatedText script = LocatedText.of(
           word.text(), scalar == null ? number -> word.location() : scalar::locationOfLine);

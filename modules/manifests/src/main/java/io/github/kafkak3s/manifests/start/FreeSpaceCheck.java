@@ -1,0 +1,39 @@
+package io.github.kafkak3s.manifests.start;
+
+import io.github.kafkak3s.core.diagnostics.Resources;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps Kafka from starting on a full disk. From Kafka 4.0, {@code LogLoader} takes any I/O error
+ * during recovery for corruption. It empties the segment and deletes all later ones, also in the
+ * metadata log. Replicas fill together, so they can all lose the same records.
+ *
+ * <p>The check is in the Kafka container's command, because a restart of that container skips the
+ * init container. A volume that cannot be measured passes, so that a broker can start without a
+ * failed disk.
+ */
+public final class FreeSpaceCheck {
+  private static final String FUNCTION =
+      Resources.readText(FreeSpaceCheck.class, "free-space-check.sh");
+  private static final String EXEC = "exec \"$@\"\n";
+  private static final Pattern SCRIPT = Pattern.compile(
+      Pattern.quote(FUNCTION) + "(?:require_space [\\w/-]+\n)++" + Pattern.quote(EXEC));
+
+  private FreeSpaceCheck() {}
+
+  /** Returns a command that checks each volume, and then replaces itself with its arguments. */
+  public static List<String> command(List<String> mountPaths) {
+    StringBuilder script = new StringBuilder(FUNCTION);
+    for (String path : mountPaths) {
+      script.append("require_space ").append(path).append('\n');
+    }
+    // Kafka's scripts need Bash too. Other shells can drop the variables whose names have dots.
+    return List.of("/bin/bash", "-c", script + EXEC, "bash");
+  }
+
+  /** Returns whether a script is this check, which has no effect on the command that it runs. */
+  static boolean isScript(String text) {
+    return SCRIPT.matcher(text).matches();
+  }
+}

@@ -1,0 +1,70 @@
+package io.github.kafkak3s.manifests.start;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Runs the check with a stub for {@code stat}, and with {@code echo} in place of Kafka. */
+@Requires(Requirement.BASH)
+class FreeSpaceCheckTest {
+  private static final List<String> COMMAND =
+      FreeSpaceCheck.command(List.of("/var/lib/kafka/data-0", "/var/lib/kafka/data-1"));
+  private static final String ENOUGH = "echo '16384 * 4096'";
+  private static final String TOO_LITTLE = "echo '16383 * 4096'";
+  private static final String FAILED = "return 1";
+  private static final String STARTED = "0 started with two words";
+
+  @Test
+  void startsKafkaWithItsArguments() throws Exception {
+    assertEquals(STARTED, run(ENOUGH, "echo '4294967296 * 4096'"));
+  }
+
+  @Test
+  void namesTheFullVolume() throws Exception {
+    assertEquals(refusal("data-0"), run(TOO_LITTLE, ENOUGH));
+    assertEquals(refusal("data-1"), run(ENOUGH, "echo '0 * 4096'"));
+  }
+
+  @Test
+  void skipsOnlyTheVolumeThatHasFailed() throws Exception {
+    assertEquals(STARTED, run(ENOUGH, FAILED));
+    assertEquals(refusal("data-1"), run(FAILED, TOO_LITTLE));
+  }
+
+  @Test
+  void recognizesOnlyTheUnchangedScript() {
+    String script = COMMAND.get(COMMAND.indexOf("-c") + 1);
+
+    assertTrue(FreeSpaceCheck.isScript(script));
+    assertFalse(FreeSpaceCheck.isScript(script.replace("exec ", "export A=b; exec ")));
+    assertFalse(FreeSpaceCheck.isScript(script.replace("data-1", "data-1; rm -r /var")));
+  }
+
+  private static String refusal(String volume) {
+    return """
+        1 kafka-0 cannot start: No space left on device. Kafka needs 64 MiB in /var/lib/kafka/%s.
+        See: mvn kafka-k3s:explain -Dpage=full-disks\
+        """.formatted(volume);
+  }
+
+  /** Returns the exit code and the output, given what {@code stat} does for each of two volumes. */
+  private static String run(String first, String second) throws Exception {
+    List<String> command = new ArrayList<>(COMMAND);
+    String stub = "stat() { case $4 in *-0) %s ;; *) %s ;; esac; }\n".formatted(first, second);
+    int script = command.indexOf("-c") + 1;
+    command.set(script, stub + command.get(script));
+    command.addAll(List.of("printf", "started with %s", "two words"));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("POD_NAME", "kafka-0");
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return (process.waitFor() + " " + output).strip();
+  }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak3s.space;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.kafkak3s.Requirement;
+import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.Tmpfs;
+import io.github.kafkak3s.loopback.BareNode;
+import io.github.kafkak3s.loopback.GeneratedCluster;
+import io.github.kafkak3s.loopback.LoopbackClient;
+import io.github.kafkak3s.loopback.Reproduces;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** Restarts a killed Kafka node on a full disk, with and without the check in its command. */
+@Requires({Requirement.LINUX, Requirement.TMPFS, Requirement.BASH})
+@Tag("all-releases")
+class FullDiskStartAllReleasesTest {
+  private static final String POD = "kafka-0";
+  private static final String TOPIC = "orders";
+  private static final int RECORDS = 100;
+  private static final String KAFKA_YAML = """
+      apiVersion: kafka-k3s/v1
+      kind: KafkaCluster
+      metadata: {name: kafka, namespace: kafka}
+      spec:
+        version: %s
+        agent: false
+        nodePools: {kafka: {replicas: 1, storage: {size: 1Gi}}}
+        config: {offsets.topic.num.partitions: 1, group.initial.rebalance.delay.ms: 0}
+      """;
+
+  @Reproduces(
+      value = {},
+      from = "4.0")
+  void kafkaErasesItsMetadataLog(String release) throws Exception {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
+        Tmpfs disk = new Tmpfs()) {
+      writeRecordsAndKill(cluster, disk);
+      leaveFree(cluster, 0);
+
+      BareNode node = cluster.node(POD).start();
+      node.awaitLog(
+          "Deleting the corrupt segment and creating an empty one with starting offset 0");
+      node.kill();
+
+      assertTrue(node.log()
+          .lines()
+          .anyMatch(line -> line.contains("__cluster_metadata-0") && line.contains("corrupt")));
+    }
+  }
+
+  @Reproduces({})
+  void checkKeepsAllRecordsUntilThereIsRoom(String release) throws Exception {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
+        Tmpfs disk = new Tmpfs()) {
+      writeRecordsAndKill(cluster, disk);
+
+      leaveFree(cluster, 0);
+      assertEquals(1, runCheck(cluster));
+      leaveFree(cluster, 63);
+      assertEquals(1, runCheck(cluster));
+      leaveFree(cluster, 64);
+      assertEquals(0, runCheck(cluster));
+
+      GeneratedCluster.awaitReady(cluster.node(POD).start());
+      assertEquals(RECORDS, connect(cluster).consume(TOPIC, "billing", RECORDS));
+      cluster.node(POD).kill();
+    }
+  }
+
+  private static void writeRecordsAndKill(GeneratedCluster cluster, Tmpfs disk) throws Exception {
+    disk.mount(cluster.volumeDirectory(POD), 200);
+    cluster.formatAndStartAll();
+    LoopbackClient client = connect(cluster);
+    client.createTopic(TOPIC, 1, 1);
+    assertEquals(RECORDS, client.produce(TOPIC, RECORDS));
+    cluster.node(POD).kill();
+  }
+
+  private static LoopbackClient connect(GeneratedCluster cluster) throws Exception {
+    return cluster.connectWithConfig(cluster.plaintextClientConfig(9092));
+  }
+
+  private static void leaveFree(GeneratedCluster cluster, int mebibytes) throws IOException {
+    Path volume = cluster.volumeDirectory(POD);
+    Path filler = volume.resolve("filler");
+    Files.deleteIfExists(filler);
+    long bytes = volume.toFile().getUsableSpace() - ((long) mebibytes << 20);
+    Files.write(filler, new byte[Math.toIntExact(bytes)]);
+  }
+
+  /** Runs the script of the Kafka container's command, and returns its exit code. */
+  private static int runCheck(GeneratedCluster cluster) throws Exception {
+    List<String> command = cluster
+        .objectsOfKind("StatefulSet")
+        .get(0)
+        .textsAt("spec", "template", "spec", "containers", "0", "command");
+    String script = command
+        .get(command.indexOf("-c") + 1)
+        .replace("/var/lib/kafka/data", cluster.volumeDirectory(POD).toString());
+    return new ProcessBuilder("/bin/bash", "-c", script, "bash", "true")
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+}
