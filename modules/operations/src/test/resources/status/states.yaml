@@ -2698,6 +2698,13 @@ kafka:
   state: {running: {startedAt: "2026-12-20T18:42:30Z"}}
   lastState: {terminated: {exitCode: 1, startedAt: "2026-12-20T18:42:00Z", finishedAt: "2026-12-20T18:42:20Z", message: No space left on device}}
 ---
+state: two of three disks full
+at: [kafka-0, kafka-2]
+kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
+log: |
+  kafka-0 cannot start: No space left on device. Kafka needs 64 MiB in /var/lib/kafka/data.
+  See: mvn kafka-k3s:explain -Dpage=full-disks
+---
 state: crash loop with exit code 0
 at: [kafka-2]
 kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 0}}}

@@ -122,12 +122,21 @@ public record Advice(StatusContext context) {
         : new BackupAdvice(context).forLostCluster().orElse("");
   }
 
-  /** Returns the runbook for full disks. Retention frees space only while a broker is running. */
+  /** Returns the runbook for full disks. Lowering the retention needs a broker and the quorum. */
   String freeDiskSpace() {
-    return !isAnyBrokerServing()
-        ? "if Kafka's files fill the disk, follow docs/full-disks.md, \"If all brokers have stopped\", because no broker is running. Do not delete a volume"
-        : "never delete Kafka's files by hand. If they fill the disk, follow docs/full-disks.md, \"If one broker has stopped\"\n"
-            + "lowering the retention, as described there, deletes the oldest records";
+    if (!isAnyBrokerServing()) {
+      return lastResortForFullDisks("no broker is running");
+    }
+    if (!context.controllers().mayHaveLeader() && !context.hasLeader()) {
+      return lastResortForFullDisks("the quorum has no majority");
+    }
+    return "never delete Kafka's files by hand. If they fill the disk, follow docs/full-disks.md, \"If one broker has stopped\"\n"
+        + "lowering the retention, as described there, deletes the oldest records";
+  }
+
+  private static String lastResortForFullDisks(String reason) {
+    return "if Kafka's files fill the disk, follow docs/full-disks.md, \"If all brokers have stopped\", because "
+        + reason + ". Do not delete a volume";
   }
 
   private boolean isAnyBrokerServing() {
