@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
 import io.github.kafkak3s.Tmpfs;
-import io.github.kafkak3s.loopback.BareNode;
 import io.github.kafkak3s.loopback.GeneratedCluster;
 import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.Reproduces;
@@ -23,6 +22,7 @@ class FullDiskStartAllReleasesTest {
   private static final String POD = "kafka-0";
   private static final String TOPIC = "orders";
   private static final int RECORDS = 100;
+  private static final String TRUNCATION = "Corruption found in segment 0, truncating to offset 0";
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
@@ -41,16 +41,15 @@ class FullDiskStartAllReleasesTest {
     try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
         Tmpfs disk = new Tmpfs()) {
       writeRecordsAndKill(cluster, disk);
+      removeHolesFromMetadataIndexes(cluster);
       leaveFree(cluster, 0);
 
-      BareNode node = cluster.node(POD).start();
-      node.awaitLog(
-          "Deleting the corrupt segment and creating an empty one with starting offset 0");
-      node.kill();
+      String log = cluster.node(POD).start().awaitLog(TRUNCATION).kill().log();
 
-      assertTrue(node.log()
-          .lines()
-          .anyMatch(line -> line.contains("__cluster_metadata-0") && line.contains("corrupt")));
+      assertTrue(
+          log.lines()
+              .anyMatch(line -> line.contains("__cluster_metadata-0") && line.contains(TRUNCATION)),
+          log);
     }
   }
 
@@ -77,9 +76,21 @@ class FullDiskStartAllReleasesTest {
     disk.mount(cluster.volumeDirectory(POD), 200);
     cluster.formatAndStartAll();
     LoopbackClient client = connect(cluster);
-    client.createTopic(TOPIC, 1, 1);
+    // With a shorter metadata log, its index would be empty, and recovery would free a page.
+    client.createTopic(TOPIC, 100, 1);
     assertEquals(RECORDS, client.produce(TOPIC, RECORDS));
     cluster.node(POD).kill();
+  }
+
+  /**
+   * Replaces each sparse index with a short one, which recovery rebuilds. Unlike on a disk, reading
+   * a hole needs space on tmpfs, so Kafka would crash before it recovers the log.
+   */
+  private static void removeHolesFromMetadataIndexes(GeneratedCluster cluster) throws IOException {
+    Path log = cluster.volumeDirectory(POD).resolve("kraft/__cluster_metadata-0");
+    for (String suffix : List.of(".index", ".timeindex")) {
+      Files.write(log.resolve("0".repeat(20) + suffix), new byte[24]);
+    }
   }
 
   private static LoopbackClient connect(GeneratedCluster cluster) throws Exception {
