@@ -2698,7 +2698,8 @@ kafka:
   state: {running: {startedAt: "2026-12-20T18:42:30Z"}}
   lastState: {terminated: {exitCode: 1, startedAt: "2026-12-20T18:42:00Z", finishedAt: "2026-12-20T18:42:20Z", message: No space left on device}}
 ---
-state: two of three disks full
+state: two of three disks full without the agent
+bundle: without-agent
 at: [kafka-0, kafka-2]
 kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
 log: |
