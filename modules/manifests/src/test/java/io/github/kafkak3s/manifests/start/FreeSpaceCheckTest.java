@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs the check with a stub for {@code stat}, and with {@code echo} in place of Kafka. */
+/** Runs the check with a stub for {@code stat}, and with {@code printf} in place of Kafka. */
 @Requires(Requirement.BASH)
 class FreeSpaceCheckTest {
   private static final List<String> COMMAND =
