@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=ea05cff778
+            - orders=328d19219b
           env:
             - name: TLS_SECRETS
               value: orders 9094 /etc/kafka-k3s-certificates/orders-tls

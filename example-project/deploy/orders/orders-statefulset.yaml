@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: ea05cff778
+    kafka-k3s/rollout: 328d19219b
     kafka-k3s/defaults: "16"
     kafka-k3s/agent: "false"
     kafka-k3s/pods: orders-0 orders-1 orders-2
@@ -138,7 +138,7 @@ spec:
               require_space() {
                 free=$(stat -f -c '%a * %S' "$1") || return 0
                 [ $((free / 1048576)) -lt 64 ] || return 0
-                echo "$POD_NAME cannot start: No space left on device. Kafka needs 64 MiB in $1."
+                echo "$POD_NAME cannot start: No space left on device. Kafka needs 64 MiB free in $1."
                 echo "See: mvn kafka-k3s:explain -Dpage=full-disks"
                 exit 1
               }

@@ -2703,7 +2703,7 @@ bundle: without-agent
 at: [kafka-0, kafka-2]
 kafka: {restartCount: 3, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
 log: |
-  kafka-0 cannot start: No space left on device. Kafka needs 64 MiB in /var/lib/kafka/data.
+  kafka-0 cannot start: No space left on device. Kafka needs 64 MiB free in /var/lib/kafka/data.
   See: mvn kafka-k3s:explain -Dpage=full-disks
 ---
 state: crash loop with exit code 0

@@ -49,7 +49,7 @@ class FreeSpaceCheckTest {
 
   private static String refusal(String volume) {
     return """
-        1 kafka-0 cannot start: No space left on device. Kafka needs 64 MiB in /var/lib/kafka/%s.
+        1 kafka-0 cannot start: No space left on device. Kafka needs 64 MiB free in /var/lib/kafka/%s.
         See: mvn kafka-k3s:explain -Dpage=full-disks\
         """.formatted(volume);
   }
