@@ -42,6 +42,13 @@ public final class Tmpfs implements AutoCloseable {
     }
   }
 
+  /** Creates or replaces a file, so that its disk has the given space left. */
+  public static void leaveFree(Path filler, int mebibytes) throws IOException {
+    Files.deleteIfExists(filler);
+    long bytes = filler.getParent().toFile().getUsableSpace() - ((long) mebibytes << 20);
+    run("fallocate", "-l", Long.toString(bytes), filler.toString());
+  }
+
   /** Unmounts the disks, even if a broker still uses them. */
   @Override
   public void close() throws IOException {

@@ -98,11 +98,7 @@ class FullDiskStartAllReleasesTest {
   }
 
   private static void leaveFree(GeneratedCluster cluster, int mebibytes) throws IOException {
-    Path volume = cluster.volumeDirectory(POD);
-    Path filler = volume.resolve("filler");
-    Files.deleteIfExists(filler);
-    long bytes = volume.toFile().getUsableSpace() - ((long) mebibytes << 20);
-    Files.write(filler, new byte[Math.toIntExact(bytes)]);
+    Tmpfs.leaveFree(cluster.volumeDirectory(POD).resolve("filler"), mebibytes);
   }
 
   /** Runs the script of the Kafka container's command, and returns its exit code. */

@@ -72,7 +72,7 @@ public final class GuardedBroker implements AutoCloseable {
     try {
       broker.disk.mount(broker.volume(), diskMib);
       broker.boot(access);
-      broker.leaveFree(freeMib, "other-program");
+      Tmpfs.leaveFree(broker.volume().resolve("other-program"), freeMib);
       return broker;
     } catch (Exception | AssertionError e) {
       broker.close();
@@ -110,20 +110,9 @@ public final class GuardedBroker implements AutoCloseable {
     return cluster.volumeDirectory("kafka-0");
   }
 
-  private void leaveFree(int mebibytes, String fileName) throws IOException {
-    long bytes = volume().toFile().getUsableSpace() - ((long) mebibytes << 20);
-    Process process = new ProcessBuilder(
-            "fallocate", "-l", Long.toString(bytes), volume().resolve(fileName).toString())
-        .inheritIO()
-        .start();
-    if (process.onExit().join().exitValue() != 0) {
-      throw new IOException("Cannot fill " + volume());
-    }
-  }
-
   /** Fills the disk with another program's file, and waits until writes are rejected. */
   public void fillDisk() throws IOException {
-    leaveFree(30, "filler");
+    Tmpfs.leaveFree(volume().resolve("filler"), 30);
     awaitRejecting(true);
   }
 
