@@ -83,6 +83,7 @@ record ReleasedBundle(String name, Level level) {
       case "clock-safe-backups", "partial-failures" -> Level.PARTIAL_FAILURES;
       case "rejected-writes", "space-guard" -> Level.AGENT_HEALTH;
       case "unmodified-kafka", "with-agent", "without-programs" -> Level.OPTIONAL_AGENT;
+      case "free-space-check", "readiness-scripts", "stale-dns-answers" -> Level.UNATTENDED_KAFKA;
       default -> Level.INITIAL;
     };
     return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
