@@ -1,12 +1,11 @@
 package io.github.kafkak3s.mojo;
 
+import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.CaseFiles;
 import java.nio.file.Files;
-import java.util.Map;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.MojoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,28 +43,62 @@ class InheritedBootstrapTest extends GitProjectCases {
 
   @Test
   void followingTheHelpGivesTheDefaultsOfANewCluster() throws Exception {
+    assertTrue(loggedText().contains("set bootstrap: true, delete deploy/test, and generate"));
     edit(TEST, FORMING_TEST);
-    run(generate);
-    Map<String, String> corrected = CaseFiles.readFiles(directory.resolve("deploy/test"));
-
     git("clean", "-qfd", "deploy/test");
     run(generate);
 
-    assertEquals(CaseFiles.readFiles(directory.resolve("deploy/test")), corrected);
     assertTrue(properties().contains(SYNCING) && properties().contains(SIZE_LIMIT));
   }
 
   @Test
-  void clusterThatMayBeRunningGetsNoSizeLimitWithoutAWarning() throws Exception {
+  void allowingBootstrapAddsNoSizeLimitAndRestartsNoPod() throws Exception {
     commit();
-    edit("version: 4.3.1", "version: 4.3.1\n  restart: later");
+    edit(TEST, FORMING_TEST);
+    assertBootstrapsWithoutSizeLimit();
+
+    edit(FORMING_TEST, TEST);
     run(generate);
     assertFalse(properties().contains(SIZE_LIMIT));
+  }
+
+  /** The runbook for a lost cluster has this step. */
+  @Test
+  void removingTheFieldAddsNoSizeLimit() throws Exception {
+    commit();
+    edit("  bootstrap: false\n", "");
+    assertBootstrapsWithoutSizeLimit();
+  }
+
+  @Test
+  void uncommittedBundleMayHaveBeenAppliedToo() throws Exception {
+    edit(TEST, FORMING_TEST);
+    assertBootstrapsWithoutSizeLimit();
+  }
+
+  @Test
+  void notesAppearOnlyOnce() throws Exception {
+    edit(TEST, FORMING_TEST);
+    run(generate);
     commit();
 
-    edit(TEST, FORMING_TEST);
+    assertFalse(run(generate).contains("began with bootstrap: false"), this::loggedText);
+  }
+
+  private void assertBootstrapsWithoutSizeLimit() throws Exception {
+    String podTemplate = podTemplate();
     String output = run(generate);
-    assertTrue(output.contains("Deletes records") && output.contains("KK9517"), output);
+
+    assertTrue(properties().contains("bootstrap=true"));
+    assertFalse(properties().contains(SIZE_LIMIT));
+    assertEquals(podTemplate, podTemplate());
+    assertFalse(output.contains("Deletes records"), output);
+    assertContainsAll(output, "it does not sync writes", "its partitions get no size limit");
+  }
+
+  private String podTemplate() throws Exception {
+    String set = Files.readString(directory.resolve("deploy/test/kafka-statefulset.yaml"));
+    return set.substring(set.indexOf("\n  template:"));
   }
 
   private String properties() throws Exception {

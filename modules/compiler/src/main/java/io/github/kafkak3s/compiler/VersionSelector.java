@@ -52,12 +52,6 @@ final class VersionSelector {
   RenderedCluster render() {
     boolean hasAgent = file.spec().value(KafkaSpec.AGENT);
     versions = previous.versions().orElseGet(this::versionsOfNewBundle).withAgent(hasAgent);
-    boolean formsNow = versions.initialLevel() != versions.level()
-        && previous.state().mayBeUnformed()
-        && file.spec().value(KafkaSpec.BOOTSTRAP);
-    if (formsNow) {
-      versions = Upgrades.asUnformed(versions);
-    }
     Level previousLevel = versions.level();
     boolean preparesCommit = options.upgrade() != UpgradeScope.NONE;
     if (preparesCommit && mayUpgradePrograms()) {
@@ -81,23 +75,27 @@ final class VersionSelector {
     } else if (preparesCommit) {
       rendering.notes().addAll(DefaultRetention.derivedRetentionNotes(cluster()));
     }
-    if (formsNow) {
-      rendering
-          .notes()
-          .add(
-              "bootstrap is true for the first time, so the cluster gets the defaults of a new cluster, which sync writes and limit the size of partitions");
+    if (allowsBootstrappingForTheFirstTime()) {
+      rendering.notes().addAll(DefaultRetention.missingDefaultsNotes(cluster()));
     }
     return rendering;
   }
 
   /**
    * A cluster with {@code bootstrap: false} may have records, so it gets no default that could
-   * delete them. If the user later turns {@code bootstrap} on, the cluster was new after all.
+   * delete them. Turning {@code bootstrap} on later changes nothing about that, because a restore
+   * also needs it.
    */
   private OutputVersions versionsOfNewBundle() {
     return file.spec().value(KafkaSpec.BOOTSTRAP)
         ? Upgrades.NEWEST
         : Upgrades.newestFormedWith(Level.INITIAL);
+  }
+
+  private boolean allowsBootstrappingForTheFirstTime() {
+    return previous.versions().isPresent()
+        && previous.state().mayBeUnformed()
+        && file.spec().value(KafkaSpec.BOOTSTRAP);
   }
 
   private boolean requestsRestart() {

@@ -92,7 +92,7 @@ final class FaultSite {
     lab.setServerCount(1);
     cluster.awaitRolloutWithoutRestarts();
     if (variants.contains(Variant.NO_AGENT)) {
-      project().addSpecFields("bootstrap: false");
+      project().disableBootstrapping();
       cluster.deploy();
     }
     isReusable = true;

@@ -31,7 +31,7 @@ class QuickstartE2E {
     generateProject(page);
     try {
       assertContainsAll(run(page.findBlock("kafka-k3s:status")), "clients can write");
-      appendToKafkaYaml("bootstrap: false");
+      testCluster.project().disableBootstrapping();
       run(page.findBlock("Disable bootstrapping"));
       assertContainsAll(run(page.findBlock("kafka-console-producer")), "Hello, Kafka");
       assertContainsAll(runClientThroughForward(), "Consumed: Hello, Kafka");

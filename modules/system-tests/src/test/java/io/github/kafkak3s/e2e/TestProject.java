@@ -76,6 +76,15 @@ final class TestProject {
     replaceInKafkaYaml("\nspec:\n", "\nspec:\n" + fields.indent(2));
   }
 
+  /** Sets {@code bootstrap: false}, whether or not kafka.yaml has the field. */
+  void disableBootstrapping() {
+    if (read("kafka.yaml").contains("bootstrap: true")) {
+      replaceInKafkaYaml("bootstrap: true", "bootstrap: false");
+    } else {
+      addSpecFields("bootstrap: false");
+    }
+  }
+
   void initGit() {
     sh("git init -q -b main && git config user.name test && git config commit.gpgSign false"
             + " && git config user.email test@example.org")

@@ -3,7 +3,10 @@ package io.github.kafkak3s.compiler.cluster;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
+import io.github.kafkak3s.core.kafka.OptionCatalogue;
+import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.Map;
 public final class DefaultRetention {
   private static final String RETENTION_BYTES_PROPERTY = "log.retention.bytes";
   static final String SEGMENT_BYTES_PROPERTY = "log.segment.bytes";
+  private static final String FLUSH_MESSAGES_PROPERTY = "log.flush.interval.messages";
   private static final int MIN_PARTITIONS_PER_VOLUME = 4;
   private static final long MEBI = 1L << 20;
 
@@ -26,6 +30,20 @@ public final class DefaultRetention {
   private static final long MIN_SEGMENT_MIB = 64;
 
   private DefaultRetention() {}
+
+  /** The size limit of a partition and the size of its segments, in bytes. */
+  public record Limits(long retentionBytes, long segmentBytes) {}
+
+  /** Returns the limits of a new broker that has one volume and no Kafka properties of its own. */
+  public static Limits limitsFor(String volumeSize, OptionCatalogue catalogue) {
+    BrokerConfig config = new BrokerConfig(Map.of(), catalogue);
+    Storage storage = new Storage(volumeSize, "", 1, Storage.DEFAULT_DIRECTORY);
+    BrokerConfig derived = new BrokerConfig(
+        DefaultSegmentSize.addTo(defaultRetentionProperties(config, storage, 1), config, storage),
+        catalogue);
+    return new Limits(
+        derived.longValue(RETENTION_BYTES_PROPERTY), derived.longValue(SEGMENT_BYTES_PROPERTY));
+  }
 
   /**
    * Returns a broker's default retention properties. The result is empty if kafka.yaml sets a
@@ -83,5 +101,30 @@ public final class DefaultRetention {
       }
     }
     return List.of();
+  }
+
+  /**
+   * Returns a note for each default of a new cluster that the brokers lack, because the cluster's
+   * first bundle had {@code bootstrap: false}.
+   */
+  public static List<String> missingDefaultsNotes(Cluster cluster) {
+    String reason = "The cluster began with bootstrap: false and may have records, so ";
+    List<String> notes = new ArrayList<>();
+    if (anyBrokerLacks(cluster, FLUSH_MESSAGES_PROPERTY)) {
+      notes.add(reason + "it does not sync writes. To sync them, set " + FLUSH_MESSAGES_PROPERTY
+          + ": 1 in spec.config");
+    }
+    if (anyBrokerLacks(cluster, RETENTION_BYTES_PROPERTY)) {
+      notes.add(reason + "its partitions get no size limit. To add one, set "
+          + RETENTION_BYTES_PROPERTY
+          + " in spec.config. Kafka then deletes the oldest records of larger partitions");
+    }
+    return notes;
+  }
+
+  private static boolean anyBrokerLacks(Cluster cluster, String property) {
+    return cluster.pools().stream()
+        .filter(pool -> pool.has(Role.BROKER))
+        .anyMatch(pool -> !pool.nodes().get(0).options().containsKey(property));
   }
 }

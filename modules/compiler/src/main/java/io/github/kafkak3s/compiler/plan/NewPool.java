@@ -4,6 +4,7 @@ import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
 import io.github.kafkak3s.compiler.previous.VersionReader;
+import io.github.kafkak3s.compiler.transition.BrokerRetention;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -34,6 +35,9 @@ final class NewPool {
     IndexedBundle.pvcTemplatesOf(set)
         .forEach((name, pvc) -> details.add(describeVolume(name, pvc)));
     if (first.isBroker()) {
+      details.add(Detail.of(
+          "retention",
+          "by default, records are " + BrokerRetention.ofBroker(first).describe()));
       first
           .declaredConfig()
           .longValue(FLUSH_MESSAGES)

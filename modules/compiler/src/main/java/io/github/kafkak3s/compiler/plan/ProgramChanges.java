@@ -3,18 +3,22 @@ package io.github.kafkak3s.compiler.plan;
 import io.github.kafkak3s.compiler.plan.Change.Action;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Change.Subject;
+import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.compiler.transition.IndexedBundle;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
+import io.github.kafkak3s.compiler.version.RestarterAbility;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +26,7 @@ import java.util.stream.Stream;
 /** Describes a new or reverted program by the behavior that users gain or lose. */
 public final class ProgramChanges {
   private static final String VERSION = "version";
+  private static final String ABILITY = "ability";
 
   private static final Map<BundledProgram, Subject> SUBJECTS = new EnumMap<>(Map.of(
       BundledProgram.PROVISION, Subject.PROVISIONER,
@@ -65,6 +70,7 @@ public final class ProgramChanges {
             .ifPresent(jar -> changes.add(install(program, jar)));
       }
     }
+    newRestarterAbilities().ifPresent(changes::add);
     return changes;
   }
 
@@ -72,11 +78,42 @@ public final class ProgramChanges {
     List<Detail> details = new ArrayList<>(List.of(Detail.of("access", program.access())));
     // An older or patched jar has other abilities.
     if (program.jar().base64().equals(base64)) {
-      program
-          .abilitiesOn(after.nodes().values())
-          .forEach(ability -> details.add(Detail.of("ability", "can " + ability)));
+      List<String> abilities = program == BundledProgram.RESTARTER
+          ? restarterAbilitiesIn(after)
+          : program.abilitiesOn(after.nodes().values());
+      abilities.forEach(ability -> details.add(Detail.of(ABILITY, "can " + ability)));
     }
     return Change.named(Section.CLUSTER, Action.ADD, Subject.PROGRAM, program.fileName(), details);
+  }
+
+  /** Lists the abilities that a running restarter gains, for example with TLS or backups. */
+  private Optional<Change> newRestarterAbilities() {
+    if (ProgramReplacement.firstJarOf(BundledProgram.RESTARTER, before).isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> former = restarterAbilitiesIn(before);
+    List<Detail> gained = restarterAbilitiesIn(after).stream()
+        .filter(ability -> !former.contains(ability))
+        .map(ability -> Detail.of(ABILITY, "can now " + ability))
+        .toList();
+    return gained.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Change.unnamed(Section.CLUSTER, Action.CHANGE, Subject.RESTARTER, gained));
+  }
+
+  private static List<String> restarterAbilitiesIn(IndexedBundle bundle) {
+    Set<String> variables = bundle.objects().values().stream()
+        .map(K8sObject::node)
+        .filter(object ->
+            object.at("spec", "template", "metadata", "labels", Labels.RESTARTER_LABEL) != null)
+        .flatMap(object -> object.mapsAt("spec", "template", "spec", "containers").stream())
+        .flatMap(container -> container.mapsAt("env").stream())
+        .map(variable -> variable.textAt("name"))
+        .collect(Collectors.toSet());
+    return Stream.of(RestarterAbility.values())
+        .filter(ability -> ability.isEnabled(variables, bundle.hasRestarter()))
+        .map(RestarterAbility::text)
+        .toList();
   }
 
   /** Returns the programs that change from one known version to another. */

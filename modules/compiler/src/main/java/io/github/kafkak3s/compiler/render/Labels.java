@@ -25,7 +25,7 @@ public final class Labels {
   public static final String PROVISIONER_LABEL = "kafka-k3s/provision";
 
   static final String EXPORTER_LABEL = "kafka-k3s/exporter";
-  static final String RESTARTER_LABEL = "kafka-k3s/restarter";
+  public static final String RESTARTER_LABEL = "kafka-k3s/restarter";
 
   /** The label of the pods that back up, prune and restore. */
   static final String BACKUP_LABEL = "kafka-k3s/backup";

@@ -13,6 +13,7 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.BundledProgram;
+import io.github.kafkak3s.compiler.version.RestarterAbility;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.RenewalRestarts;
@@ -168,7 +169,7 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
     if (cluster.restarterDeletesStuckJobs()) {
       String selector =
           KafkaCluster.CLUSTER_NAME_LABEL + "=" + cluster.name() + "," + Labels.BACKUP_LABEL;
-      variables.add(new EnvVar("JOB_SELECTOR", selector, null));
+      variables.add(new EnvVar(RestarterAbility.JOB_SELECTOR, selector, null));
       variables.add(new EnvVar("BROKER_PVCS", String.join(",", brokerPvcs()), null));
     }
     RenewalWatch renewals = new RenewalWatch(cluster);

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
@@ -73,6 +74,7 @@ public final class VersionAnnotations {
   private static boolean isAssumedFormed(Cluster cluster) {
     return cluster.has(Feature.ASSUMED_FORMATION)
         && cluster.previous().mayBeUnformed()
+        && !cluster.spec().value(KafkaSpec.BOOTSTRAP)
         && cluster.versions().initialLevel() == Level.INITIAL
         && cluster.spec().existingLogDir().isEmpty();
   }

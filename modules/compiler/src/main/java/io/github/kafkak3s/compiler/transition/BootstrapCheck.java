@@ -24,9 +24,10 @@ public final class BootstrapCheck {
       findings.add(
           TransitionRules.NEW_CLUSTER_WITHOUT_BOOTSTRAP,
           bootstrap.location(),
-          "%s is new, but bootstrap is false. Controllers with empty disks would wait forever for a running cluster. A running cluster gets neither the syncing nor the size limits of a new cluster"
+          "%s is new, but bootstrap is false. Controllers with empty disks would wait forever for a running cluster. The brokers sync writes and limit the size of partitions only if spec.config sets that"
               .formatted(directory),
-          "if the cluster is already running, keep bootstrap: false, which protects its records. For a new cluster, set bootstrap: true, and generate again");
+          "if the cluster is already running, keep bootstrap: false, which protects its records. For a new cluster, set bootstrap: true, delete %s, and generate again"
+              .formatted(directory));
     }
   }
 }

@@ -31,7 +31,7 @@ public final class BrokerRetention {
     return losses.stream().distinct().toList();
   }
 
-  static TopicRetention ofBroker(KafkaNode broker) {
+  public static TopicRetention ofBroker(KafkaNode broker) {
     return TopicRetention.ofBroker(name -> broker
         .declaredConfig()
         .findExplicit(name)

@@ -41,13 +41,7 @@ public enum BundledProgram {
       "verify backups, and delete expired backups",
       "restore topics and consumer offsets, and delete an empty topic to restore it"),
 
-  RESTARTER(
-      "restarter",
-      Part.RESTARTER,
-      "calls the Kubernetes API, and has no Kafka credentials",
-      "evict or delete outdated Kafka pods",
-      "read Kafka's public certificates, and after a renewal evict the pods that have no agent",
-      "delete backup Jobs that cannot start");
+  RESTARTER("restarter", Part.RESTARTER, "calls the Kubernetes API, and has no Kafka credentials");
 
   /**
    * A jar, as it is written to a ConfigMap.
@@ -139,9 +133,13 @@ public enum BundledProgram {
   }
 
   private List<String> abilities(Predicate<NodeAbility> filter) {
-    return this == NODE
-        ? Stream.of(NodeAbility.values()).filter(filter).map(NodeAbility::text).toList()
-        : abilities.lines().toList();
+    return switch (this) {
+      case NODE ->
+        Stream.of(NodeAbility.values()).filter(filter).map(NodeAbility::text).toList();
+      case RESTARTER ->
+        Stream.of(RestarterAbility.values()).map(RestarterAbility::text).toList();
+      case PROVISION, BACKUP -> abilities.lines().toList();
+    };
   }
 
   /** Returns the first of the {@link #jars}. Its digest identifies the whole program. */

@@ -64,22 +64,6 @@ public final class Upgrades {
     return upgrade(from, from.level(), Set.of(parts));
   }
 
-  /**
-   * Returns the versions for a cluster that has yet to form, and so gets the defaults of new
-   * clusters.
-   */
-  public static OutputVersions asUnformed(OutputVersions from) {
-    return new OutputVersions(
-        from.level(),
-        from.level(),
-        from.provisioner(),
-        from.admissionPolicy(),
-        from.volumes(),
-        from.releasedJars(),
-        from.hasEarlyFormatGuard(),
-        from.hasAgent());
-  }
-
   public static OutputVersions withEarlyFormatGuard(OutputVersions from) {
     return new OutputVersions(
         from.level(),

@@ -137,7 +137,7 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
                 Optional.empty(),
                 Severity.INFO)
             : new Plan.Step(
-                "set bootstrap: false in this commit, unless the cluster has yet to form"
+                "if the cluster is already running, set bootstrap: false in this commit"
                     + UNGUARDED_BOOTSTRAP,
                 Optional.empty(),
                 Severity.WARNING));

@@ -2,12 +2,17 @@ package io.github.kafkak3s.tasks.init;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.compiler.CompileOptions;
+import io.github.kafkak3s.compiler.KafkaCompiler;
+import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.KafkaYamlSchema;
 import io.github.kafkak3s.compiler.spec.Metadata;
+import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.ClusterIds;
@@ -15,6 +20,7 @@ import io.github.kafkak3s.tasks.ProjectPaths;
 import io.github.kafkak3s.tasks.SilentLog;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,6 +80,44 @@ class StarterFileTest {
 
     assertEquals(Set.of("KK3508"), lintErrors(project, edited));
     assertEquals(Set.of(), lintErrors(project, edited.replaceFirst("  guarantees: .*\n", "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void statesTheLimitsAndSyncingOfANewCluster(boolean isSingleNode, @TempDir Path project) {
+    String stated = withoutAgent(isSingleNode);
+    String derived = stated.replaceFirst("  config:\n(    log\\..*\n){3}", "");
+
+    assertFalse(derived.contains("  config:"));
+    assertEquals(brokerProperties(project, derived), brokerProperties(project, stated));
+  }
+
+  /** Without its manifests, the plugin cannot know with which defaults a cluster has formed. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void runningClusterKeepsItsPropertiesWithoutItsManifests(
+      boolean isSingleNode, @TempDir Path project) {
+    String text = withoutAgent(isSingleNode);
+    String running = text.replace("bootstrap: true", "bootstrap: false");
+
+    assertNotEquals(text, running);
+    assertEquals(
+        List.copyOf(brokerProperties(project, text).entrySet()),
+        List.copyOf(brokerProperties(project, running).entrySet()));
+  }
+
+  private static Map<String, String> brokerProperties(Path project, String text) {
+    return KafkaCompiler.compile(
+            new SourceFiles(project, project.resolve("kafka.yaml"), text),
+            CommittedBundles.NONE,
+            CompileOptions.NONE,
+            new Findings())
+        .orElseThrow()
+        .clusters()
+        .get("orders")
+        .nodes()
+        .get(0)
+        .options();
   }
 
   private static String withoutAgent(boolean isSingleNode) {
