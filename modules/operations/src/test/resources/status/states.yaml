@@ -3382,3 +3382,51 @@ bundle: without-agent
 kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
 log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
 events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 must be restarted, because its clock has stepped back. Kafka's timers are frozen for 2591950 seconds."}]
+---
+state: two controllers are ready again after a full heap
+at: [kafka-0, kafka-1]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 3, reason: Error, startedAt: "2026-12-20T18:35:00Z", finishedAt: "2026-12-20T18:37:00Z"}}}
+previous: "Terminating due to java.lang.OutOfMemoryError: Java heap space"
+---
+state: ready again after a full heap, without the previous log
+at: [kafka-0]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 3, reason: Error, finishedAt: "2026-12-20T18:37:00Z"}}}
+---
+state: ready again after a fatal fault
+at: [kafka-2]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:37:00Z"}}}
+previous: |
+  [2026-12-20 18:36:59,001] ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)
+  java.lang.IllegalStateException: Cannot transition to Follower
+---
+state: ready again after the liveness probe has failed
+at: [kafka-2]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 143, reason: Error, finishedAt: "2026-12-20T18:37:00Z"}}}
+events: [{reason: Killing, message: "Container kafka failed liveness probe, will be restarted"}]
+---
+state: ready again after an orderly reboot
+at: [kafka-2]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 143, reason: Error, finishedAt: "2026-12-20T18:37:00Z"}}}
+---
+state: ready again after a power cut
+at: [kafka-2]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 255, reason: Unknown, finishedAt: "2026-12-20T18:37:00Z"}}}
+---
+state: ready again after a failed start
+at: [kafka-2]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T18:37:00Z"}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:37:00Z"}}}
+previous: |
+  [2026-12-20 18:36:59,001] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)
+  java.lang.RuntimeException: Received a fatal error while waiting for the controller to acknowledge that we are caught up
+---
+state: full heap in the night
+at: [kafka-1]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T03:00:00Z"}}, lastState: {terminated: {exitCode: 3, reason: Error, finishedAt: "2026-12-20T03:00:00Z"}}}
+---
+state: killed in the night
+at: [kafka-1]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T03:00:00Z"}}, lastState: {terminated: {exitCode: 137, reason: Error, finishedAt: "2026-12-20T03:00:00Z"}}}
+---
+state: full heap two days ago
+at: [kafka-1]
+kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-18T03:00:00Z"}}, lastState: {terminated: {exitCode: 3, reason: Error, finishedAt: "2026-12-18T03:00:00Z"}}}

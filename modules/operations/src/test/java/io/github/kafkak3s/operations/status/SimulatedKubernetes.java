@@ -107,6 +107,11 @@ final class SimulatedKubernetes implements ClusterQueries {
                                    ownerReferences: [{kind: ReplicaSet, name: %1$s-7d4f9c}]},
              spec: {nodeName: node-1},
              status: {phase: Running, conditions: [{type: Ready, status: "True"}]}}""".formatted(object.name())));
+        Object labels =
+            YamlTrees.toSortedTree(object.node().at("spec", "template", "metadata", "labels"));
+        applyMergePatch(
+            objects.get("Pod/" + object.name() + "-7d4f9c-x2x4k"),
+            Map.of("metadata", Map.of("labels", labels)));
       }
     }
     for (int i = 1; i <= 3; i++) {

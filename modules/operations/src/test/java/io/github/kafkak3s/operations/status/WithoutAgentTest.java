@@ -108,6 +108,19 @@ class WithoutAgentTest {
   }
 
   @Test
+  void usageTableHasOnlyColumnsWithValues() throws Exception {
+    List<String> lines = new ArrayList<>();
+    YamlNode state = YamlNodes.parse(
+        "inspect: {quorum: {leader: 0, voters: [0]}, logDirs: [{broker: 1, disks: [{totalBytes: 9000, usableBytes: 8000, replicas: {}}]}]}");
+
+    Status.queryAndDiagnose(
+        SimulatedStates.loadCommittedManifests(OFF), cluster(OFF, state), lines::add);
+
+    assertTrue(
+        lines.stream().anyMatch(line -> line.matches(" +pod +disk used *")), lines::toString);
+  }
+
+  @Test
   void replicationNeedsDnsOnlyWithOlderDefaults() throws Exception {
     Path released = CaseFiles.repositoryRoot()
         .resolve("modules/compiler/src/test/resources/released/unmodified-kafka/deploy");

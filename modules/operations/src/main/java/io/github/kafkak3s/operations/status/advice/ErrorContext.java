@@ -43,6 +43,11 @@ public record ErrorContext(
     return table.match(message, this);
   }
 
+  /** Returns the problem of a JVM that has exited because its heap was full. */
+  public Problem explainFullHeap() {
+    return StartupErrors.outOfHeap(this);
+  }
+
   public Advice advice() {
     return new Advice(context);
   }

@@ -22,9 +22,7 @@ final class StartupErrors {
                   "each segment needs a mapping, so also check for topics with a small segment.ms or segment.bytes")),
       KnownError.of(
           "OutOfMemoryError: (Java heap space|GC overhead)|OutOfMemoryError$",
-          (error, match) -> outOfHeap(error)
-              .withRule("KK7010")
-              .withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE)),
+          (error, match) -> outOfHeap(error)),
       KnownError.of(
           "insufficient memory for the Java|Native memory allocation|Could not reserve enough space|"
               + SystemError.NO_MEMORY.regex(),
@@ -114,14 +112,18 @@ final class StartupErrors {
 
   private StartupErrors() {}
 
-  private static Problem outOfHeap(ErrorContext error) {
-    if (error.helperMemory().isPresent()) {
-      return Problem.error("Container \"" + error.container() + "\" ran out of heap memory")
-          .withHelp(error.heapHelp());
-    }
-    return Problem.error("Kafka ran out of heap memory")
-        .withHelp(
-            "stop any application that leaks connections or keeps creating producers. Once Kafka runs, the status goal shows both",
-            error.heapHelp());
+  static Problem outOfHeap(ErrorContext error) {
+    Problem problem = error.helperMemory().isPresent()
+        ? Problem.error("Container \"" + error.container() + "\" ran out of heap memory")
+            .withHelp(error.heapHelp())
+        : Problem.error("Kafka ran out of heap memory")
+            .withHelp(
+                "stop any application that leaks connections or keeps creating producers. Kafka remembers each producer for a day, also after a restart (docs/faulty-clients.md)",
+                error
+                    .advice()
+                    .edit(
+                        "raise the node pool's memory limit, and its heap size if you have set one,",
+                        "raise the heap size and the memory limit"));
+    return problem.withRule("KK7010").withTraits(Trait.EDITS_MANIFESTS, Trait.OF_POD_TEMPLATE);
   }
 }

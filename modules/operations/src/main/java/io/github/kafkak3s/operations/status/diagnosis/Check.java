@@ -68,6 +68,8 @@ enum Check {
   DISK_BOTTLENECK(ExplainedBy.NOTHING),
   SLOW_RESPONSE(ExplainedBy.ANY_AS_SEVERE),
   OTHER_DEPLOYMENTS(ExplainedBy.ANY_AS_SEVERE),
+  /** Comes late, so that a crash in the past hides no current problem. */
+  RECENT_CRASHES(ExplainedBy.NOTHING),
   /** Comes late, so that a lasting warning about a disk hides no other problem. */
   CAPACITY(ExplainedBy.NOTHING),
   SLOW_DISKS(ExplainedBy.NOTHING),

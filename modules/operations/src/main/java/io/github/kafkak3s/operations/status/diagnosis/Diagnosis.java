@@ -31,6 +31,7 @@ import io.github.kafkak3s.operations.status.diagnosis.pods.FencedBrokers;
 import io.github.kafkak3s.operations.status.diagnosis.pods.FinalizerProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.MissingPodProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.PodProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.RecentCrashes;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.DriftProblems;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.RestarterProblems;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.StaleRevisions;
@@ -157,6 +158,10 @@ public final class Diagnosis {
   private void checkPods() {
     results.put(Check.MISSING_PODS, diagnoseMissingPods(context.committed().kafkaWorkloads()));
     results.put(Check.KAFKA_PODS, this::diagnoseKafkaPods);
+    results.put(
+        Check.RECENT_CRASHES,
+        earlier ->
+            new RecentCrashes(context).findProblems(affectedPods(earlier, Problem::isError)));
     results.put(Check.OTHER_DEPLOYMENTS, diagnoseOtherDeployments());
     results.put(Check.DECLARED_VOLUMES, new DeclaredVolumeProblems(context).findProblems());
   }

@@ -169,6 +169,13 @@ public record CommittedManifests(ManifestModel bundle) {
     return node(pod).isPresent();
   }
 
+  /** Returns whether a container runs Kafka itself, rather than a sidecar or another program. */
+  public boolean runsKafka(PodState pod, ContainerState container) {
+    return node(pod.name())
+        .filter(node -> node.container().name().equals(container.name()))
+        .isPresent();
+  }
+
   public boolean isBrokerPod(String pod) {
     return node(pod).filter(KafkaNode::isBroker).isPresent();
   }

@@ -43,6 +43,11 @@ public record ContainerState(String name, boolean isInit, boolean isSidecar, Yam
     public boolean isFailure() {
       return exitCode != 0 && !(exitCode == 255 && reason.equals("Unknown"));
     }
+
+    /** Returns whether the process got SIGKILL, and the status does not name the reason. */
+    public boolean isUnexplainedKill() {
+      return exitCode == 137 && !reason.equals("OOMKilled");
+    }
   }
 
   /**

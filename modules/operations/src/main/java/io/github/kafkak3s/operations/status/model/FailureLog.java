@@ -44,10 +44,13 @@ public final class FailureLog {
   private static final Pattern GENERIC_EXCEPTION = Pattern.compile(
       "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
 
+  /** Kafka logs this message only if it fails before or during its startup. */
+  private static final String FAILED_START = "Exiting Kafka due to fatal exception";
+
   /** Messages that mark a fatal error, most specific first. */
   private static final List<String> FATAL_MESSAGES = List.of(
       "Terminating due to java.lang.OutOfMemoryError",
-      "Exiting Kafka due to fatal exception",
+      FAILED_START,
       "Fatal error during",
       "Encountered fatal fault",
       "Exception in thread \"main\"",
@@ -428,6 +431,10 @@ public final class FailureLog {
 
   public boolean hasStarted() {
     return findKafkaStartedLine().isPresent();
+  }
+
+  public boolean hasFailedToStart() {
+    return lines.stream().anyMatch(line -> line.contains(FAILED_START));
   }
 
   /** Returns when Kafka finished starting, assuming that it logs in UTC. */

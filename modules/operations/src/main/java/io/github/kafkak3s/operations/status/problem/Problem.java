@@ -77,6 +77,10 @@ public record Problem(
     return severity.compareTo(other) <= 0;
   }
 
+  public Problem withCause(String newCause) {
+    return new Problem(severity, newCause, pods, effect, evidence, help, rule, facts);
+  }
+
   public Problem withSeverity(Severity newSeverity) {
     return new Problem(newSeverity, cause, pods, effect, evidence, help, rule, facts);
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats the overview that precedes the problems on the console. */
@@ -93,7 +94,7 @@ public record ConsoleReport(StatusContext context) {
     return Lines.formatTable(rows);
   }
 
-  /** Returns the table of the resources that each pod uses; empty if all of them are unknown. */
+  /** Returns the table of the resources that each pod uses, without the unknown resources. */
   public List<String> usageTable() {
     if (context.kafkaPods().stream().allMatch(pod -> context.usage(pod.name()).isUnknown())) {
       return List.of();
@@ -109,7 +110,15 @@ public record ConsoleReport(StatusContext context) {
           usage.producerIds().map(String::valueOf).orElse("–"),
           usage.disk().map(NodeUsage.Space::describe).orElse("–")));
     }
-    return Lines.formatTable(rows);
+    return Lines.formatTable(withoutEmptyColumns(rows));
+  }
+
+  private static List<List<String>> withoutEmptyColumns(List<List<String>> rows) {
+    List<Integer> columns = IntStream.range(0, rows.get(0).size())
+        .filter(column -> rows.stream().skip(1).anyMatch(row -> !row.get(column).equals("–")))
+        .boxed()
+        .toList();
+    return rows.stream().map(row -> columns.stream().map(row::get).toList()).toList();
   }
 
   /** Returns the table of each broker's last minute; empty if no broker measures its service. */

@@ -56,7 +56,10 @@ public record PodProblems(StatusContext context) {
     return pod.containers().isEmpty() ? diagnosePodSetup(pod) : diagnoseFailingReadiness(pod);
   }
 
-  /** Returns the problem of a ready pod: a deleted PVC, or restarts that may recur. */
+  /**
+   * Returns the problem of a ready pod: a deleted PVC, or restarts that may recur. The restarts of
+   * Kafka itself are left to {@link RecentCrashes}.
+   */
   public Optional<Problem> diagnoseReadyPod(PodState pod) {
     for (ContainerState container : pod.containers()) {
       Optional<Termination> end = container
@@ -65,7 +68,8 @@ public record PodProblems(StatusContext context) {
           .filter(each -> !context.isOlderThan(each.finishedAt(), 60));
       boolean isRecurring = container.restarts() >= ContainerState.PERSISTENT_FAILURE_RESTARTS
           || end.map(each -> each.reason().equals("OOMKilled")).orElse(false);
-      if (!container.isInit() && end.isPresent() && isRecurring) {
+      boolean isKafka = context.committed().runsKafka(pod, container);
+      if (!container.isInit() && !isKafka && end.isPresent() && isRecurring) {
         return diagnoseContainerFailure(pod, container, end.get())
             .map(each -> withAffectedPod(
                 pod,

@@ -54,6 +54,13 @@ public final class ProcessMessages {
         .withQuotedValues(container);
   }
 
+  static Problem killedEarlier(String node) {
+    return Problem.error("Kafka was killed, and Kubernetes keeps the reason for only an hour")
+        .withHelp(
+            "on node " + node
+                + ", look for a failed liveness probe with journalctl -u 'k3s*', and for a lack of memory with dmesg | grep -i oom");
+  }
+
   static Problem stoppedForClock(String node) {
     return Problem.error(
             "Kafka stopped, because the clock of " + node + " stepped back or was far ahead")

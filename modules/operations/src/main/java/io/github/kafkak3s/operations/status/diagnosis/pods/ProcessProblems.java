@@ -30,6 +30,9 @@ public record ProcessProblems(StatusContext context) {
   /** The exit code with which the agent stops Kafka because of its clock. */
   private static final int CLOCK_EXIT_CODE = 75;
 
+  /** The exit code of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
+  private static final int OUT_OF_MEMORY_EXIT_CODE = 3;
+
   private static final Pattern PROBE_TIMEOUT =
       Pattern.compile("(?i)time(d )?out|deadline exceeded");
 
@@ -50,6 +53,11 @@ public record ProcessProblems(StatusContext context) {
       return ProcessMessages.stoppedForClock(pod.nodeName());
     }
     FailureLog log = failureLog(pod, container);
+    if (termination.exitCode() == OUT_OF_MEMORY_EXIT_CODE
+        && context.committed().runsKafka(pod, container)
+        && log.findFatalError().isEmpty()) {
+      return new ErrorContext(context, pod, container.name(), "").explainFullHeap();
+    }
     boolean isKilled = termination.exitCode() == 137 || termination.exitCode() == 143;
     Optional<String> reason = isKilled
         ? log.findFatalError()
@@ -91,10 +99,8 @@ public record ProcessProblems(StatusContext context) {
 
   private Problem diagnoseFailure(PodState pod, ContainerState container, String reason) {
     String name = container.name();
-    Optional<KafkaNode> node = context.committed().node(pod.name());
-    boolean isKafka = node.isPresent() && node.get().container().name().equals(name);
     String effect = "Container \"" + name + "\" fails: ";
-    if (isKafka) {
+    if (context.committed().runsKafka(pod, container)) {
       boolean hasRun = pod.isReady() || failureLog(pod, container).hasStarted();
       effect = hasRun ? "Kafka exited: " : "Kafka does not start: ";
     }
@@ -184,6 +190,13 @@ public record ProcessProblems(StatusContext context) {
         ? ProcessMessages.loadingStalled(pod.name(), pod.nodeName()).withSeverity(Severity.ERROR)
         : ProcessMessages.killedWhileLoading(context, probe);
     return problem.withEvidence("the killed container had " + ProgressProblems.describe(loading));
+  }
+
+  /** Returns whether SIGTERM ended a process that had no problem, for example during a reboot. */
+  boolean wasStoppedOnRequest(PodState pod, ContainerState container, Termination termination) {
+    return termination.exitCode() == 143
+        && findKillingProbe(pod, container).isEmpty()
+        && failureLog(pod, container).findFatalError().isEmpty();
   }
 
   /** Returns whether Kafka is recovering from a kill, and no probe is likely to kill it again. */

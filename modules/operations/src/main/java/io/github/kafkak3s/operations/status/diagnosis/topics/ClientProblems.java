@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports clients that the brokers reject because of wrong security settings, missing ACLs or
- * invalid requests.
+ * invalid requests. The generated programs do not count as clients: the restarter ends its TLS
+ * handshakes on purpose, and other checks report the failures of the other programs.
  */
 public record ClientProblems(StatusContext context, DeclaredUsers users) {
   private static final int MIN_ATTEMPTS = 3;
@@ -58,6 +59,9 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
 
   private static final Pattern UNEXPECTED_REQUEST_MESSAGE = Pattern.compile(
       "Unexpected error from [^/ ]*/([^\\s;]+).*\\n.*InvalidRequestException: (.*)");
+
+  /** Group 1 is the address and port of the listener that has accepted a connection. */
+  private static final Pattern LISTENER_ADDRESS = Pattern.compile("channelId=([^-\\s]+)-");
 
   private static final Pattern PRINCIPAL = Pattern.compile("Principal = (.*?) is Denied");
 
@@ -102,7 +106,32 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
       BiFunction<FailureLog, Instant, Stream<TimedMatch>> search) {
     return attemptsByClient(search)
         .filter(attempts -> attempts.size() >= MIN_ATTEMPTS && !hasStopped(attempts))
+        .filter(attempts -> !mayBeFromReplacedRestarter(attempts))
         .map(attempts -> attempts.get(attempts.size() - 1));
+  }
+
+  /**
+   * Returns whether attempts look like those of a restarter pod that an update has replaced. The
+   * restarter makes one TLS handshake with each listener of a Kafka process, whereas a client
+   * retries.
+   */
+  private boolean mayBeFromReplacedRestarter(List<TimedMatch> attempts) {
+    long listeners = attempts.stream()
+        .map(attempt -> attempt.match().group())
+        .filter(line -> FailedHandshake.parse(line).equals(Optional.of(FailedHandshake.TLS)))
+        .flatMap(line -> LISTENER_ADDRESS.matcher(line).results())
+        .map(match -> match.group(1))
+        .distinct()
+        .count();
+    return listeners == attempts.size()
+        && findClientPod(attempts.get(0)).isEmpty()
+        && context.committed().restartsAfterRenewal();
+  }
+
+  private boolean isFromGeneratedProgram(TimedMatch attempt) {
+    return findClientPod(attempt)
+        .filter(pod -> pod.object().isGenerated() && !context.committed().isKafkaPod(pod.name()))
+        .isPresent();
   }
 
   /** Returns the recent log messages of each client address, oldest first. */
@@ -114,7 +143,8 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
         .collect(
             Collectors.groupingBy(line -> line.match().group(1), TreeMap::new, Collectors.toList()))
         .values()
-        .stream();
+        .stream()
+        .filter(attempts -> !isFromGeneratedProgram(attempts.get(0)));
   }
 
   /** Returns one problem per rejected client, based on its last attempt. */
@@ -275,7 +305,8 @@ public record ClientProblems(StatusContext context, DeclaredUsers users) {
   private Optional<PodState> findClientPod(TimedMatch attempt) {
     return context.live().pods().stream()
         .filter(pod -> pod.statusField("podIP").equals(attempt.match().group(1)))
-        .findFirst();
+        // A pod that has ended keeps its address in its status, although another pod may have it.
+        .min(Comparator.comparing(PodState::hasEnded));
   }
 
   private String passwordChangeStep(K8sObject provisioner) {
