@@ -104,6 +104,44 @@ class SecurityPropertiesTest {
     assertEquals(List.of(), findings.sorted());
   }
 
+  /** The listener has its own certificate, whose key may be RSA. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      apache/kafka          | 4.3.1 | TLS_RSA_WITH_AES_256_GCM_SHA384     | 0
+      confluentinc/cp-kafka | 8.3.0 | TLS_RSA_WITH_AES_256_GCM_SHA384     | 25
+      confluentinc/cp-kafka | 8.3.0 | TLS_DHE_RSA_WITH_AES_256_GCM_SHA384 | 0
+      apache/kafka          | 4.3.1 | TLS_ECDHE_RSA_WITH_RC4_128_SHA      | 21
+      apache/kafka          | 4.3.1 | SSL_RSA_WITH_3DES_EDE_CBC_SHA       | 21
+      """)
+  void warnsAboutSuitesThatTheJavaOfTheImageDisables(
+      String repository, String tag, String suite, int disablingJava) throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("kafka.yaml"), """
+        apiVersion: kafka-k3s/v1
+        kind: KafkaCluster
+        metadata: {name: kafka}
+        spec:
+          version: 4.3.1
+          image: {repository: %s, tag: %s}
+          tls: {secret: kafka-tls}
+          authentication: scram-sha-512
+          nodePools: {kafka: {replicas: 3, storage: {size: 10Gi}}}
+          listeners:
+            APPS: {port: 9192, for: clients, tls: {secret: own}, expose: {type: Traefik, host: kafka.example.com}}
+          config: {listener.name.apps.ssl.cipher.suites: %s}
+        """.formatted(repository, tag, suite));
+    Findings findings = new Findings();
+
+    assertTrue(KafkaCompiler.compile(directory, file, findings).isPresent());
+
+    List<String> messages = findings.sorted().stream()
+        .filter(finding -> finding.rule().id().equals("KK3009"))
+        .map(Finding::message)
+        .toList();
+    assertEquals(disablingJava == 0 ? 0 : 1, messages.size(), messages::toString);
+    messages.forEach(message -> assertTrue(message.contains("Java " + disablingJava), message));
+  }
+
   private List<Finding> compile(String config) throws IOException {
     return compile(config, "");
   }

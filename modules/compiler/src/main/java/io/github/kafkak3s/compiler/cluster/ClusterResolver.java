@@ -97,7 +97,8 @@ public final class ClusterResolver {
     for (Located<PoolSpec> pool : spec.value(KafkaSpec.NODE_POOLS).values()) {
       checks.check(pool.value().value(PoolSpec.CONFIG));
     }
-    TlsAlgorithmChecks.checkEachPool(spec, listeners, previous, findings);
+    int javaVersion = image.map(Image::javaVersion).orElse(0);
+    TlsAlgorithmChecks.checkEachPool(spec, listeners, javaVersion, previous, findings);
     Optional<Security> security =
         new SecurityResolver(spec, file.name(), running, findings).resolve();
     security.ifPresent(

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.core.kafka.KafkaImage;
+import io.github.kafkak3s.manifests.objects.ImageRef;
 import java.util.List;
 
 /**
@@ -13,4 +14,10 @@ import java.util.List;
  * @param pullSecrets the names of image pull Secrets in the namespace
  */
 public record Image(
-    KafkaImage kind, String reference, String pullPolicy, List<String> pullSecrets) {}
+    KafkaImage kind, String reference, String pullPolicy, List<String> pullSecrets) {
+
+  /** Returns the oldest Java release that the image may contain. */
+  int javaVersion() {
+    return kind.oldestJavaVersion(ImageRef.parse(reference).tag().orElse("latest"));
+  }
+}

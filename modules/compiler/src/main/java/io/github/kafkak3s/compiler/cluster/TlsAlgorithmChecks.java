@@ -6,18 +6,17 @@ import io.github.kafkak3s.compiler.spec.Option;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.TlsSpec;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.CipherSuites;
 import io.github.kafkak3s.core.kafka.ListenerOption;
-import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 
 /**
  * Rejects TLS versions and cipher suites with which no handshake can succeed. Kafka's config
@@ -26,11 +25,13 @@ import javax.net.ssl.TrustManager;
  *
  * @param config the properties of a pool, including those that it inherits
  * @param provenSuites the lists of cipher suites that may already run with the user's own key
+ * @param javaVersion the Java release in the brokers' image
  */
 record TlsAlgorithmChecks(
     Map<String, String> config,
     List<Listener> listeners,
     Set<String> provenSuites,
+    int javaVersion,
     Findings findings) {
 
   private static final String CONTEXT_PROTOCOL = "ssl.protocol";
@@ -41,12 +42,16 @@ record TlsAlgorithmChecks(
   private static final String TLS_13 = "TLSv1.3";
   private static final Set<String> KNOWN_PROTOCOLS = Set.of("TLSv1", "TLSv1.1", TLS_12, TLS_13);
 
-  /** The names of {@link SSLContext} that enable TLS 1.2 or later. Java ignores their case. */
+  /** The names of {@code SSLContext} that enable TLS 1.2 or later. Java ignores their case. */
   private static final List<String> USABLE_CONTEXTS = List.of(TLS_13, TLS_12, "TLS", "SSL");
 
   /** Checks the effective config of each pool, and reports a problem that pools share once. */
   static void checkEachPool(
-      KafkaSpec spec, List<Listener> listeners, PreviousState previous, Findings findings) {
+      KafkaSpec spec,
+      List<Listener> listeners,
+      int javaVersion,
+      PreviousState previous,
+      Findings findings) {
     // The Secret of a running cluster can hold an RSA key, unless cert-manager issues it.
     boolean isIssued = spec.optionalValue(KafkaSpec.TLS)
         .flatMap(tls -> tls.find(TlsSpec.CERT_MANAGER))
@@ -57,7 +62,8 @@ record TlsAlgorithmChecks(
       Map<String, Option> options = new LinkedHashMap<>(spec.value(KafkaSpec.CONFIG));
       options.putAll(pool.value().value(PoolSpec.CONFIG));
       Map<String, String> config = NodeOptions.mergeConfigs(options, Map.of());
-      options.forEach(new TlsAlgorithmChecks(config, listeners, provenSuites, ofPools)::check);
+      options.forEach(
+          new TlsAlgorithmChecks(config, listeners, provenSuites, javaVersion, ofPools)::check);
     }
     ofPools.sorted().stream().distinct().forEach(findings::add);
   }
@@ -125,8 +131,9 @@ record TlsAlgorithmChecks(
     List<String> enabled = suites.stream()
         .filter(suite -> protocols.isEmpty() || protocols.contains(protocolOf(suite)))
         .toList();
-    Optional<String> unknown = hasOwnProvider(prefix) ? Optional.empty() : findUnknownSuite(suites);
-    if (unknown.isPresent()) {
+    Optional<String> unknown =
+        suites.stream().filter(suite -> !CipherSuites.isKnown(suite)).findFirst();
+    if (unknown.isPresent() && !hasOwnProvider(prefix)) {
       report(
           option,
           "%s names the cipher suite %s, which Java does not know"
@@ -144,7 +151,22 @@ record TlsAlgorithmChecks(
           option,
           name + " has no usable cipher suite for the brokers' ECDSA key",
           "add TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384 to the list");
+    } else if (!hasOwnProvider(prefix)
+        && enabled.stream().allMatch(suite -> CipherSuites.isDisabled(suite, javaVersion))) {
+      warnAboutDisabledSuites(name, option);
     }
+  }
+
+  /** This is not an error, because an image or a JVM option can enable the suites again. */
+  private void warnAboutDisabledSuites(String name, Option option) {
+    findings.add(
+        new Finding(
+            CompilerRules.INVALID_OPTION_VALUE,
+            Severity.WARNING,
+            option.location(),
+            "TLS connections would fail, because Java %s in the brokers' image disables every usable cipher suite of %s"
+                .formatted(javaVersion, name),
+            "add TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384 for an RSA key, or TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384 for an ECDSA key"));
   }
 
   /** Returns whether a listener with the prefix, or any listener, has the cluster's certificate. */
@@ -161,26 +183,6 @@ record TlsAlgorithmChecks(
   /** Java disables the ECDSA suites with other ciphers, such as RC4, or with static ECDH. */
   private static boolean fitsEcKey(String suite) {
     return suite.matches("TLS_(ECDHE_ECDSA_WITH_)?(AES|CHACHA20)_\\w+");
-  }
-
-  /** Passes the names to Java as Kafka does. This also accepts suites that Java has disabled. */
-  private static Optional<String> findUnknownSuite(List<String> suites) {
-    SSLEngine engine;
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[0], null);
-      engine = context.createSSLEngine();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime supports TLS", e);
-    }
-    for (String suite : suites) {
-      try {
-        engine.setEnabledCipherSuites(new String[] {suite});
-      } catch (IllegalArgumentException unknown) {
-        return Optional.of(suite);
-      }
-    }
-    return Optional.empty();
   }
 
   private boolean hasOwnProvider(String prefix) {
