@@ -172,7 +172,7 @@ class SecretsMojoTest {
         message);
     assertTrue(
         message.startsWith(
-            "No Secret was written to " + directory
+            "No TLS or user Secret was written to " + directory
                 + ": the cluster already has a CA, but the CA's private key is not in that directory. Fetch"),
         message);
     assertTrue(message.contains(" > " + directory + "/from_cluster.yaml\n"), message);
@@ -185,12 +185,28 @@ class SecretsMojoTest {
 
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void failureAboutTheCaDoesNotDenyTheWrittenBackupPassword(SecretsMojo secrets) throws Exception {
+    configureBackups(secrets, "  bootstrap: false\n  tls: {secret: orders-tls}\n");
+
+    String message = assertThrows(MojoFailureException.class, secrets::execute).getMessage();
+
+    assertTrue(message.startsWith("No TLS or user Secret was written to "), message);
+    verify(log).warn(startsWith("Keep a copy of "));
+    String password = passwordLine("orders");
+    MojoExtension.setVariableValueToObject(secrets, "newSecrets", true);
+    secrets.execute();
+    assertTrue(Files.exists(temporary.resolve("orders/orders-ca.yaml")));
+    assertEquals(password, passwordLine("orders"));
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
   void refusesToWriteIntoManifestDirectory(SecretsMojo secrets) throws Exception {
     String directory = configureSecretsDirectory(secrets);
     Path bundle = Files.createDirectory(temporary.resolve("orders"));
     Files.createFile(bundle.resolve("kustomization.yaml"));
     assertEquals(
-        "No Secret was written to " + directory
+        "No TLS or user Secret was written to " + directory
             + ", because the files in that directory are committed to Git. Set"
             + " kafka-k3s.secretsDirectory to another directory",
         assertThrows(MojoFailureException.class, secrets::execute).getMessage());

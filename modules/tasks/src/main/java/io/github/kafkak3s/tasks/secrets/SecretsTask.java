@@ -79,7 +79,7 @@ public record SecretsTask(
       LocalSecrets files, SecretsOutput output, List<String> failures) {
     String shown = files.displayName();
     if (Files.exists(files.path().resolve("kustomization.yaml"))) {
-      failures.add("No Secret was written to " + shown
+      failures.add("No TLS or user Secret was written to " + shown
           + ", because the files in that directory are committed to Git. Set"
           + " kafka-k3s.secretsDirectory to another directory");
       return;
@@ -87,7 +87,7 @@ public record SecretsTask(
     SecretDirectory directory = files.directory(newSecrets);
     boolean isEmpty = directory.isEmpty();
     if (newSecrets && !isEmpty) {
-      failures.add("No Secret was written to " + shown
+      failures.add("No TLS or user Secret was written to " + shown
           + ", because that directory already has Secrets. To create new Secrets, move the"
           + " existing files elsewhere first");
       return;
@@ -104,7 +104,7 @@ public record SecretsTask(
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.describeError(e));
     } catch (GeneralSecurityException e) {
-      failures.add("No Secret was written to %s: %s. %s"
+      failures.add("No TLS or user Secret was written to %s: %s. %s"
           .formatted(shown, e.getMessage(), fetchInstructions(files, isEmpty)));
     }
   }
