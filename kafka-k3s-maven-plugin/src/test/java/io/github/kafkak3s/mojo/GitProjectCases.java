@@ -6,6 +6,7 @@ import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.when;
 
+import io.github.kafkak3s.CaseFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,19 @@ abstract class GitProjectCases {
     git("config", "user.email", "test@example.org");
     Files.writeString(directory.resolve(".gitignore"), "target\n");
     commit();
+  }
+
+  /** Commits a project whose manifests a released plugin has generated, and returns them. */
+  Map<String, String> copyReleasedCase(String name) throws Exception {
+    CaseFiles.replaceContents(
+        directory, CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)));
+    Map<String, String> released = manifests();
+    commitToMain();
+    return released;
+  }
+
+  Map<String, String> manifests() throws IOException {
+    return CaseFiles.readFiles(directory.resolve("deploy"));
   }
 
   void commit() throws Exception {

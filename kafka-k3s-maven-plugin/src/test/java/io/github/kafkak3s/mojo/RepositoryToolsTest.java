@@ -123,7 +123,7 @@ class RepositoryToolsTest extends ScriptedGitCases {
   void manualHasTheAttributesForExistingProjects() throws Exception {
     assertEquals(
         List.of(Files.readString(directory.resolve("deploy/.gitattributes"))),
-        codeBlocks("earlier-builds", "gitattributes"));
+        codeBlocks("repository-tools", "gitattributes"));
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.previous.BundleFiles;
 import io.github.kafkak3s.manifests.bundle.ManifestFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -308,10 +307,6 @@ class TopicHistoryGoalsTest extends GitProjectCases {
     MojoExtension.setVariableValueToObject(generate, "deleteRecords", Set.of(value));
     run(generate);
     MojoExtension.setVariableValueToObject(generate, "deleteRecords", Set.of());
-  }
-
-  private Map<String, String> manifests() throws IOException {
-    return CaseFiles.readFiles(directory.resolve("deploy"));
   }
 
   private String requests() throws IOException {

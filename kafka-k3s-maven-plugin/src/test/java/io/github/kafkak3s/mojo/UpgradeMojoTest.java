@@ -173,18 +173,6 @@ class UpgradeMojoTest extends GitProjectCases {
     assertEquals(released, manifests());
   }
 
-  private Map<String, String> copyReleasedCase(String name) throws Exception {
-    CaseFiles.replaceContents(
-        directory, CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)));
-    Map<String, String> released = manifests();
-    commitToMain();
-    return released;
-  }
-
-  private Map<String, String> manifests() throws IOException {
-    return CaseFiles.readFiles(directory.resolve("deploy"));
-  }
-
   private void appendToKafkaYaml(String text) throws IOException {
     Files.writeString(directory.resolve("kafka.yaml"), text, StandardOpenOption.APPEND);
   }

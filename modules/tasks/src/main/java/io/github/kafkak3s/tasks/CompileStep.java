@@ -71,9 +71,13 @@ public record CompileStep(Project project, CommittedBundles committed, CompileOp
   }
 
   public Optional<Compilation> compile(CompileOptions chosen, Findings findings) {
+    return compileAll(chosen, findings).flatMap(all -> selectEnvironment(all, findings));
+  }
+
+  /** Compiles every environment, whichever is selected, and logs nothing. */
+  public Optional<Compilation> compileAll(CompileOptions chosen, Findings findings) {
     return KafkaCompiler.compile(
-            new SourceFiles(project.paths().base(), project.file()), committed, chosen, findings)
-        .flatMap(all -> selectEnvironment(all, findings));
+        new SourceFiles(project.paths().base(), project.file()), committed, chosen, findings);
   }
 
   /** A goal on the command line visits every module, and most of them have no kafka.yaml. */

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The parts of a cluster's bundle that an earlier release of the plugin generated. */
@@ -42,7 +41,10 @@ public record OutdatedParts(Cluster cluster) {
 
   /** Returns one sentence for each known bug that can affect this cluster's access or records. */
   public List<String> knownBugs() {
-    return bugsOf(UPGRADED_WITHOUT_RESTART.keySet());
+    return missingFeatures().stream()
+        .filter(feature -> UPGRADED_WITHOUT_RESTART.containsKey(feature.part()))
+        .flatMap(feature -> feature.fixedBug().stream())
+        .toList();
   }
 
   /**
@@ -50,25 +52,21 @@ public record OutdatedParts(Cluster cluster) {
    * a restart fixes them.
    */
   public List<String> severePodBugs() {
-    return missingFeatures(Set.of(Part.PODS))
+    return missingFeatures().stream()
+        .filter(feature -> feature.part() == Part.PODS)
         .filter(feature -> feature.concern() == Feature.Concern.RECORDS
             || feature.concern() == Feature.Concern.AVAILABILITY)
         .flatMap(feature -> feature.fixedBug().stream())
         .toList();
   }
 
-  /** Returns the bugs and limitations of some parts that can affect this cluster. */
-  List<String> bugsOf(Set<Part> parts) {
-    return missingFeatures(parts)
-        .flatMap(feature -> feature.fixedBug().stream())
-        .toList();
-  }
-
-  private Stream<Feature> missingFeatures(Set<Part> parts) {
+  /** Returns the features of later versions whose absence can affect this cluster. */
+  List<Feature> missingFeatures() {
     return Stream.of(Feature.values())
-        .filter(feature -> parts.contains(feature.part()) && cluster.versions().predates(feature))
+        .filter(cluster.versions()::predates)
         .filter(cluster.versions()::allows)
-        .filter(feature -> uses(feature.part()) && needs(feature));
+        .filter(feature -> uses(feature.part()) && needs(feature))
+        .toList();
   }
 
   private boolean uses(Part part) {

@@ -6,10 +6,10 @@ import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.compiler.version.Part;
+import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.core.kafka.KafkaReleases;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Selects the advice of the {@code upgrade} goal that applies to one cluster. */
 public final class UpgradeNotes {
@@ -28,13 +28,15 @@ public final class UpgradeNotes {
         || cluster.versions().predates(Feature.CONTINUOUS_PROVISIONER)) {
       selected.addProjectSetup();
     }
+    selected.addBuildChanges();
     return selected.notes;
   }
 
   /** Returns the limitations of a cluster's pod defaults. A note can have several lines. */
   public static List<String> limitations(Cluster cluster) {
     UpgradeNotes selected = new UpgradeNotes(cluster);
-    selected.notes.addAll(new OutdatedParts(cluster).bugsOf(Set.of(Part.PODS)));
+    selected.notes.addAll(new KnownBugs(cluster).ofPods());
+    selected.addEarlyPodLimitations();
     if (cluster.versions().predates(Feature.UNATTENDED_DISK_REPLACEMENT)
         && cluster.controllers().size() > 1) {
       selected.addDiskReplacement();
@@ -92,7 +94,52 @@ public final class UpgradeNotes {
         "If a broker that you added earlier has no replicas, drain it in one commit, and cancel the drain in the next (docs/scaling.md#remove-brokers).");
   }
 
+  /** Adds the changes of the goals and programs that can break a build or a script. */
+  private void addBuildChanges() {
+    if (isBefore(Level.OVERLOAD_PROTECTION)) {
+      notes.add(
+          "Update the plugin on every computer that runs generate. The plugin that wrote this bundle replaces newer programs with its own.");
+      notes.add("""
+          Check your builds, because these goals have changed:
+          - If check or plan cannot find the base commit, update your job from docs/ci.md.
+          - If status fails while pods are starting, add -Dkafka-k3s.wait. If it reports incomplete, grant its permissions (docs/status.md#permissions).
+          - If start skips a module whose brokers another plugin needs, set requireTests to false.
+          - If a goal uses another environment than the POM names, remove -Dkafka-k3s.environment, which overrides the POM.
+          - If GitHub code scanning shows old alerts under kafka-k3s/, delete that analysis. Each module now has its own category.""");
+    }
+    if (isBefore(Level.DISK_FAILURES)) {
+      notes.add(
+          "If check fails because Git ignores the manifests, commit them. If a validator rejects your copy of the JSON Schema, write it again with mvn kafka-k3s:explain -Dschema=cluster.");
+      addIf(
+          cluster.managesUsers(),
+          "If defaultQuotas overrides a tighter quota of a client id, the upgraded provisioner is not ready. Run the command that status prints.");
+    }
+  }
+
+  private void addEarlyPodLimitations() {
+    if (!isBefore(Level.OVERLOAD_PROTECTION)) {
+      return;
+    }
+    addIf(cluster.hasPasswordUsers(), """
+        Open connections keep working with a revoked password.
+        Set connections.max.reauth.ms: 600000 in spec.config.""");
+    notes.add("""
+        A controller that a scale-up adds can keep crashing with "Expected to be Follower".
+        Run the manual election (docs/troubleshooting.md#if-a-new-node-keeps-crashing).""");
+  }
+
+  private boolean isBefore(Level level) {
+    return cluster.versions().level().compareTo(level) < 0;
+  }
+
   private void addDiskReplacement() {
+    addIf(
+        cluster.versions().predates(Feature.FORMAT_GUARD)
+            && cluster.versions().has(Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM)
+            && cluster.release().isAtLeast(KafkaReleases.Threshold.GUARDED_FORMAT),
+        """
+        A controller with a replaced disk can exit with a message about spec.reformat.
+        Run mvn kafka-k3s:generate, and deploy, which updates the format script.""");
     addIf(cluster.detectsBootstrapAutomatically(), """
         A pod with a replaced disk can wait until "each other voter has all metadata".
         If the other controllers are ready, make the leader append a record (docs/agent/replace-a-disk.md#start-the-pod-on-its-new-disk).""");

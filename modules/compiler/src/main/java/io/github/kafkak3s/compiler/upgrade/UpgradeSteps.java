@@ -66,7 +66,7 @@ public record UpgradeSteps(Cluster cluster) {
     return cluster.has(feature) && !feature.isIn(formerVersion);
   }
 
-  private boolean patchesProvisioner() {
+  boolean patchesProvisioner() {
     return cluster.spec().patchedNames().contains(ProvisionRenderer.deploymentName(cluster));
   }
 

@@ -39,7 +39,7 @@ class WithoutAgentTest {
   private static final Pattern AGENT_CLAIM = Pattern.compile(AGENT_FILE
       + "|(?i)\\bheld\\b|docs/agent.md|the agent's|two minutes, without a restart|elect a leader by themselves"
       + "|restarts by itself|automaticRecovery|Kafka rejects writes|defaults version|as soon as that is safe"
-      + "|Older bundles|verify (the disks|all replicas)");
+      + "|verify (the disks|all replicas)");
 
   @Test
   @Tag("slow")

@@ -52,6 +52,7 @@ public record ExplainTask(
         .filter(variant -> ManualPages.namesAgentVariant(givenName)
             || clusterPage.allRunAgent(findClustersOfAllModules()));
     String text = Diagrams.replaceWithDescriptions(agentVariant.orElse(mainPage));
+    printEvenIfQuiet(OutdatedBundleWarning.forPage(name, environment, clusters));
     printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
             ? GitOpsPage.fillForCurrentBuild(text, module, clusters.get())

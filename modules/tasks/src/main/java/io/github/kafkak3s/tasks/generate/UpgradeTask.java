@@ -6,6 +6,8 @@ import io.github.kafkak3s.compiler.UpgradeScope;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.previous.UnusableBundleException;
 import io.github.kafkak3s.compiler.previous.VersionReader;
+import io.github.kafkak3s.compiler.upgrade.KnownBugs;
+import io.github.kafkak3s.compiler.upgrade.LeftoverNotes;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
 import io.github.kafkak3s.compiler.version.Level;
@@ -131,12 +133,23 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
     }
   }
 
-  private static void printNotes(Project project, Compilation committed, Compilation upgraded) {
+  private void printNotes(Project project, Compilation committed, Compilation upgraded) {
     upgraded.clusters().forEach((directory, cluster) -> {
+      Cluster before = committed.clusters().get(directory);
+      if (dryRun) {
+        printList(
+            project,
+            "Known bugs of the programs in %s, until you upgrade".formatted(directory),
+            new KnownBugs(before).ofPrograms());
+      }
       printList(
           project,
           "Recommended for %s, in a later commit".formatted(directory),
-          UpgradeNotes.recommendations(committed.clusters().get(directory)));
+          UpgradeNotes.recommendations(before));
+      printList(
+          project,
+          "To review in %s, because an upgrade does not change it".formatted(directory),
+          LeftoverNotes.of(before));
       printList(
           project,
           "Limitations of %s, until you upgrade with -Dkafka-k3s.restartKafka".formatted(directory),

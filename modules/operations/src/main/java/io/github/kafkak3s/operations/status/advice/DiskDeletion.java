@@ -122,7 +122,7 @@ public record DiskDeletion(StatusContext context) {
     return committed.isGenerated()
         ? Help.sentences(
             warning,
-            "first follow docs/earlier-builds.md, \"An empty disk can erase the other replicas\"")
+            "first follow the warning that mvn kafka-k3s:explain -Dpage=replace-a-disk prints")
         : warning;
   }
 

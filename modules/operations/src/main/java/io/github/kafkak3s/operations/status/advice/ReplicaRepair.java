@@ -71,9 +71,8 @@ public record ReplicaRepair(StatusContext context) {
     return new PodCommands(context).exec(pod, "sh /tmp/replicas " + arguments).orElseThrow();
   }
 
-  private String manualRepair() {
-    return "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"%s\""
-        .formatted(context.isAgentOff() ? "Repair a replica" : "Older bundles");
+  private static String manualRepair() {
+    return "copy the replica again from an intact one. Follow docs/damaged-disks.md, \"Repair a replica\"";
   }
 
   /** The commands need an agent beside every replica. */
