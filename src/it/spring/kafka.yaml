@@ -3,6 +3,7 @@ kind: KafkaCluster
 metadata: {name: shop}
 spec:
   version: 4.3.1
+  agent: false
   nodePools:
     shop: {replicas: 3, storage: {size: 10Gi}}
   provisioner: {undeclaredUsers: revoke}

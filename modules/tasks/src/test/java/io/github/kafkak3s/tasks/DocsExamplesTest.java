@@ -137,6 +137,16 @@ class DocsExamplesTest {
   }
 
   @Test
+  void firstSpringStepsFitAClusterWithTls() throws IOException {
+    Matcher step = Pattern.compile("(?s) {3}```yaml\\R(.*?) {3}```")
+        .matcher(Files.readString(ROOT.resolve("docs/spring-boot.md")));
+    assertTrue(step.find());
+    String security = "  tls: {secret: kafka-tls}\n  authentication: scram-sha-512\n";
+
+    assertCompilesWithoutErrors(toCompleteFile(step.group(1).indent(-3) + security));
+  }
+
+  @Test
   void migrationExampleHasNoWarningsOrErrors() throws IOException {
     Map<String, String> files =
         DocumentationExamples.readExampleFiles(ROOT.resolve("docs/migrating.md"));
