@@ -30,6 +30,9 @@ public record ToolCommands(
     boolean supportsCommandConfigFlag) {
   private static final String CLIENT_PROPERTIES_PATH = "/etc/kafka-k3s/client.properties";
 
+  /** A tool shares the broker's memory limit, and by default takes up to 512 MiB of heap. */
+  public static final String HEAP_LIMIT = "env KAFKA_HEAP_OPTS=-Xmx128m";
+
   private static final int DEFAULT_PORT = 9092;
 
   /** The command builder for the example cluster in the documentation. */
@@ -128,10 +131,11 @@ public record ToolCommands(
    * @param arguments the remaining arguments, such as {@code --describe}
    */
   public String buildCommandLine(String tool, String subcommand, String arguments) {
-    return "kubectl -n %s exec %s -c kafka -- %s%s --bootstrap-server %s %s"
+    return "kubectl -n %s exec %s -c kafka -- %s %s%s --bootstrap-server %s %s"
         .formatted(
             namespace,
             pod,
+            HEAP_LIMIT,
             image.toolPath(tool),
             subcommand.isEmpty() ? "" : " " + subcommand,
             connectionArguments(tool),

@@ -77,15 +77,20 @@ record MetadataVersionChanges(IndexedBundle before, IndexedBundle after, Breakin
         : "Until then, these features stay off: " + Texts.joinWithAnd(features);
   }
 
+  /** Only a provisioner makes sure that the cluster has the committed metadata version. */
   private void reportLowered(String was, String now) {
+    String message = isProvisioned(before)
+        ? "this change lowers metadataVersion from %2$s to %1$s, but the running cluster stays at %2$s"
+        : "metadataVersion %1$s is older than %2$s, the version of the committed manifests. A cluster"
+            + " that already has %2$s keeps it. A cluster that was upgraded from an older release does not reach %2$s";
+    String help = isProvisioned(before)
+        ? "set spec.metadataVersion back to its previous value, because Kafka cannot lower the "
+            + "metadata version of a cluster"
+        : "to finish an upgrade, set spec.metadataVersion to \"%s\", which cannot be undone. Otherwise, undo this change"
+            .formatted(was);
     before.clusterIds().stream()
         .findFirst()
         .ifPresent(script -> breaking.reportChange(
-            NOT_RETROACTIVE,
-            script.location(),
-            "this change lowers metadataVersion from %2$s to %1$s, but the running cluster stays at %2$s"
-                .formatted(now, was),
-            "set spec.metadataVersion back to its previous value, because Kafka cannot lower the "
-                + "metadata version of a cluster"));
+            NOT_RETROACTIVE, script.location(), message.formatted(now, was), help));
   }
 }

@@ -127,10 +127,43 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     steps.add(
         "Once \"%s\" shows the old brokers as %s, remove them from both spec.nodePools and spec.drain"
             .formatted(breaking.statusCommand(), EMPTY_STATUS));
+    return "move the replicas first, with one deployment per step. " + numbered(steps);
+  }
+
+  /**
+   * Returns how the brokers of a StatefulSet get other volumes and keep their records, as sentences
+   * to append to a help message. Returns "" if the StatefulSet has no brokers.
+   */
+  String newPoolHelp(String statefulSet) {
+    List<KafkaNode> brokers = before.nodes(Role.BROKER).values().stream()
+        .filter(node -> node.workload().object().name().equals(statefulSet))
+        .toList();
+    if (brokers.isEmpty()) {
+      return "";
+    }
+    String pods = brokers.stream().map(KafkaNode::podName).collect(Collectors.joining(", "));
+    String last = brokers.get(0).isController()
+        ? "set \"roles: [controller]\" on the old pool"
+        : "remove the old pool";
+    // Added brokers raise the default replication factor to at most 3, and that many must remain.
+    int others = before.nodes(Role.BROKER).size() - brokers.size();
+    int replicas = Math.max(brokers.size(), 3 - others);
+    String budget = before.nodes(Role.CONTROLLER).size() == 1 && !before.hasDisruptionBudget()
+        ? ". With one controller, also set \"podDisruptionBudget: 1\""
+        : "";
+    return ". To get the new storage and keep the records, move the brokers to a new pool, with one deployment per step (docs/kubernetes-nodes.md#change-the-volumes-of-a-pool). "
+        + numbered(List.of(
+            "Add a pool with the new storage, \"roles: [broker]\" and \"replicas: %s\"%s"
+                .formatted(replicas, budget),
+            "Add \"drain: [%s]\" to spec".formatted(pods),
+            "Once \"%s\" shows the old brokers as empty, remove spec.drain, and %s"
+                .formatted(breaking.statusCommand(), last)));
+  }
+
+  private static String numbered(List<String> steps) {
     return IntStream.range(0, steps.size())
         .mapToObj(index -> "(%s) %s".formatted(index + 1, steps.get(index)))
-        .collect(Collectors.joining(
-            ". ", "move the replicas first, with one deployment per step. ", ""));
+        .collect(Collectors.joining(". "));
   }
 
   private List<String> controllersThatBecomeBrokers() {

@@ -28,6 +28,10 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
   };
   private static final String RETENTION_BYTES = "log.retention.bytes";
 
+  private static final String RECREATE_HELP =
+      "undo the change, or recreate the StatefulSet. If you continue, the plugin prints the command"
+          + " for recreating the StatefulSet while its pods keep running";
+
   void checkChanges() {
     before.statefulSets().forEach((name, was) -> {
       K8sObject now = after.statefulSets().get(name);
@@ -60,16 +64,24 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
           was.locationOf("spec", "volumeClaimTemplates"),
           "the volumes of StatefulSet \"%s\" change from [%s] to [%s]"
               .formatted(
-                  name, String.join(", ", claims.keySet()), String.join(", ", newClaims.keySet())));
+                  name, String.join(", ", claims.keySet()), String.join(", ", newClaims.keySet())),
+          newClaims.keySet().containsAll(claims.keySet())
+              ? RECREATE_HELP
+              : "undo the change, because a recreated StatefulSet would lack a volume that holds data");
     }
     claims.forEach((claim, old) -> {
       if (!newClaims.containsKey(claim)) {
         breaking.reportChange(
             STORAGE_SHRINK,
             old.location(),
-            "this change removes the volume \"%s\" from StatefulSet \"%s\". The cluster would lose the data on that volume"
-                .formatted(claim, name),
-            "add the volume back to the storage field of the node pool");
+            "this change removes the volume \"%s\" from StatefulSet \"%s\"%s. The cluster would lose the data on that volume"
+                .formatted(
+                    claim,
+                    name,
+                    newClaims.size() > claims.size()
+                        ? ", because the new volumes have other names"
+                        : ""),
+            "set storage.volumes of the node pool back to its previous value" + newPoolHelp(was));
       } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
           || !Transitions.haveEqualValuesAt(old, newClaims.get(claim), "spec")) {
         comparePvcTemplate(was, old, newClaims.get(claim));
@@ -155,7 +167,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
           was.locationOf("spec", "resources", "requests", "storage"),
           "the volume \"%s\" of StatefulSet \"%s\" shrinks from %s to %s, but an existing PVC cannot shrink"
               .formatted(claim, set.name(), size, newSize),
-          "set storage.size of the node pool back to its previous value");
+          "set storage.size of the node pool back to its previous value, because a smaller size can also lower the size limit of topics"
+              + newPoolHelp(set));
       addRecreateStep(set);
     } else if (size.equals(newSize)) {
       String reason = changesDeclaration ? " its storage class, because of storage.nodes" : "";
@@ -193,8 +206,8 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         message,
         "set storage.class of the node pool back to its previous value. "
             + onlyCopy
-                .map(data ->
-                    "Do not delete the existing PVCs, because they hold the only copy of " + data)
+                .map(data -> "Do not delete the existing PVCs, because they hold the only copy of "
+                    + data + newPoolHelp(set))
                 .orElse(
                     "To use the new class instead, follow docs/replace-a-disk.md for each pod"));
     addRecreateStep(set);
@@ -271,15 +284,22 @@ record StatefulSetTransitions(IndexedBundle before, IndexedBundle after, Breakin
         .orElse(false);
   }
 
+  private String newPoolHelp(K8sObject set) {
+    return new ScalingTransitions(before, after, breaking).newPoolHelp(set.name());
+  }
+
   private void reportImmutableChange(K8sObject set, SourceLocation location, String what) {
+    reportImmutableChange(set, location, what, RECREATE_HELP);
+  }
+
+  private void reportImmutableChange(
+      K8sObject set, SourceLocation location, String what, String help) {
     breaking.reportChange(
         IMMUTABLE_CHANGE,
         location,
         what + ". The API server rejects this change to an existing StatefulSet, so applying the "
             + "manifests will fail",
-        "undo the change, or recreate the StatefulSet. If you continue, the "
-            + "plugin prints the command for recreating the StatefulSet while its pods keep "
-            + "running");
+        help);
     addRecreateStep(set);
   }
 

@@ -12,6 +12,7 @@ import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
+import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -25,7 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that {@code check} and the admission policy let a broker leave only if its drain is
@@ -95,6 +100,43 @@ class DrainedRemovalTest {
     expectPush("accepted", running, generate(COMBINED, running, "KK9505"), true);
     expectPush(
         "accepted with its drain", running, generate(COMBINED, bothDraining, "KK9505"), true);
+    assertPolicyDecisions();
+  }
+
+  /** Follows the help for a refused change of the last pool's storage, without accepting a rule. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      broker, controller | 3 | size: 10Gi, volumes: 2
+      broker, controller | 1 | size: 10Gi, volumes: 2
+      broker, controller | 3 | size: 5Gi
+      broker, controller | 1 | size: 10Gi, class: longhorn
+      broker             | 1 | size: 10Gi, volumes: 2
+      broker             | 3 | size: 10Gi, volumes: 2
+      """)
+  void helpForRefusedStorageLeadsToNewVolumes(String roles, int replicas, String storage)
+      throws Exception {
+    boolean isCombined = roles.contains("controller");
+    String controllers = pool("kafka", "controller", replicas, 0);
+    String others = isCombined ? "" : controllers;
+    String old = isCombined ? pool("kafka", roles, replicas, 0) : pool("old", roles, replicas, 50);
+    Bundle running = generate(others + old);
+    Bundle refused = compile(others + old.replace("size: 10Gi", storage), commit(running.files()));
+    Findings findings = new Findings();
+    Transitions.compareBundles(commit(running.files()), List.of(refused), Set.of(), findings);
+    String help = findings.sorted().stream().map(Finding::help).toList().toString();
+    Matcher steps = Pattern.compile(
+            "\"roles: \\[broker]\" and \"replicas: (\\d+)\".*\"drain: \\[(.*?)]\".*"
+                + (isCombined ? "\"roles: \\[controller]\"" : "remove the old pool"))
+        .matcher(help);
+    assertTrue(steps.find(), help);
+
+    String added =
+        pool("new", "broker", Integer.parseInt(steps.group(1)), 100).replace("size: 10Gi", storage)
+            + (help.contains("podDisruptionBudget: 1") ? "  podDisruptionBudget: 1\n" : "");
+    Bundle both = generate(others + old + added, running);
+    expectPush("added", running, both, true);
+    expectOnlySeparatePushes(
+        "moved", both, others + old + added, steps.group(2), controllers + added);
     assertPolicyDecisions();
   }
 

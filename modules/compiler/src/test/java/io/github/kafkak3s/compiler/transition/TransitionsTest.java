@@ -183,7 +183,7 @@ class TransitionsTest {
         .steps()
         .get("kafka");
     String tool = "kubectl -n kafka exec kafka-0 -c kafka --"
-        + " /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-server kafka-bootstrap:9092 ";
+        + " env KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-server kafka-bootstrap:9092 ";
     assertEquals(
         "for id in 3 4; do " + tool
             + "remove-controller --controller-id $id --controller-directory-id $(" + tool
