@@ -97,7 +97,7 @@ class DocumentationLinksTest {
 
   @Test
   void detectsHeadingThatTheAgentVariantLacks() throws IOException {
-    String citation = "docs/replace-a-disk.md#the-first-controller-of-a-scaled-up-cluster";
+    String citation = "docs/replace-a-disk.md#if-the-pod-waits-for-other-brokers";
     assertEquals(List.of(citation), missingPages(citation));
   }
 

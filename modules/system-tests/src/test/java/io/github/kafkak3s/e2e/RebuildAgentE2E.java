@@ -87,7 +87,7 @@ class RebuildAgentE2E {
     testCluster.awaitStatus("Pods do not use their declared directories");
     try {
       site.runFromManual(Runbook.of("docs/kubernetes-nodes.md")
-          .findBlock("worker-3\nkubectl -n kafka delete pod", "worker-3", "node-3"));
+          .findBlock("OLD_NODE\nkubectl -n kafka delete pod", "OLD_NODE", "node-3"));
       site.onNode(3, "cp -a %s/. %s".formatted(directoryOf("kafka-2"), directory));
       recreatePvc();
     } finally {

@@ -715,7 +715,8 @@ public final class GeneratedCluster implements AutoCloseable {
     String text = AgentVariant.read(name, RulePages::readPage)
         .filter(variant -> !new CommittedManifests(model).omitsAgent())
         .orElse(Files.readString(CaseFiles.repositoryRoot().resolve(page)));
-    return Runbook.of(page, RunbookPage.adaptRunbook(name, text, model, Optional.of(pod)));
+    String adapted = RunbookPage.adaptRunbook(name, text, model, Optional.of(pod));
+    return Runbook.of(page, adapted.replace("<topic>", "orders").replace("<group>", "billing"));
   }
 
   /** Returns a client that uses the given config file. Its requests time out after 10 s. */

@@ -1,58 +1,78 @@
 package io.github.kafkak3s.operations.runbook;
 
+import io.github.kafkak3s.compiler.render.Labels;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.ToolCommands;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Maps the example names in runbooks to the names in a real cluster. In runbooks, {@code kafka-2}
- * is the affected pod and {@code kafka-0} is a healthy broker.
+ * Maps the example names in runbooks to the names in a real cluster. A name that the manifests do
+ * not determine becomes a placeholder in angle brackets.
+ *
+ * <p>In runbooks, {@code kafka-0} is a healthy broker, {@code kafka-1} is a pod that the reader has
+ * to choose, and {@code kafka-2} is the affected pod, whose Kubernetes node is {@code worker-3}.
  */
 final class RunbookNameMapping {
-
-  /** The number of pods in the runbooks' example cluster. */
-  private static final int EXAMPLE_POD_COUNT = 3;
+  private static final int HEALTHY_POD = 0;
+  static final int AFFECTED_POD = 2;
 
   private final CommittedManifests cluster;
+  private final Optional<KafkaNode> affected;
+  private final boolean isByOrdinal;
+  private final KafkaNode healthy;
   private final Workload first;
-  private final List<String> pods;
   private final ToolCommands tools;
 
   /**
    * Collects the names of a cluster.
    *
    * @param manifests the cluster's manifests, with at least one broker
-   * @param affectedPod the name of the affected pod; if empty, a controller pod is used
+   * @param affectedPod the name of the affected pod, if the user has chosen one
+   * @param isByOrdinal whether the example pods have no roles, but are the pods of the first pool
    */
-  RunbookNameMapping(ManifestModel manifests, Optional<String> affectedPod) {
+  RunbookNameMapping(ManifestModel manifests, Optional<String> affectedPod, boolean isByOrdinal) {
     this.cluster = new CommittedManifests(manifests);
+    this.isByOrdinal = isByOrdinal;
     List<KafkaNode> brokers = cluster.brokers();
-    this.first = brokers.get(0).workload();
-    List<String> controllers = new ArrayList<>();
-    cluster.controllers().forEach(node -> controllers.add(node.podName()));
-    // If the cluster has fewer pods than the example cluster, add the names that its pods would
-    // have after a scale-up.
-    for (int i = controllers.size(); i < EXAMPLE_POD_COUNT; i++) {
-      controllers.add(first.podName(i));
-    }
-    String problem = affectedPod.orElse(controllers.get(EXAMPLE_POD_COUNT - 1));
-    KafkaNode healthy = brokers.stream()
-        .filter(node -> !node.podName().equals(problem))
+    this.affected = cluster.nodes().size() == 1
+        ? Optional.of(brokers.get(0))
+        : affectedPod.flatMap(cluster::node);
+    this.healthy = brokers.stream()
+        .filter(node -> !affectedPod.equals(Optional.of(node.podName())))
         .findFirst()
         .orElse(brokers.get(0));
-    String other = controllers.stream()
-        .filter(pod -> !pod.equals(problem) && !pod.equals(healthy.podName()))
-        .findFirst()
-        .orElseThrow();
-    this.pods = List.of(healthy.podName(), other, problem);
+    this.first = (isByOrdinal ? firstController() : affected.orElse(brokers.get(0))).workload();
     this.tools = ToolCommands.of(manifests, healthy);
+  }
+
+  KafkaNode firstController() {
+    return cluster.controllers().stream().findFirst().orElse(healthy);
+  }
+
+  boolean knowsAffectedPod() {
+    return affected.isPresent();
+  }
+
+  /** Returns the Kubernetes node of the affected pod, if its volume is declared. */
+  Optional<String> affectedKubernetesNode() {
+    return affected.stream()
+        .flatMap(node -> cluster.declaredVolumesOf(node.podName()).stream())
+        .map(volume -> volume.directory().node())
+        .findFirst();
+  }
+
+  boolean omitsAgent() {
+    return cluster.omitsAgent();
+  }
+
+  String pool() {
+    return first.podLabels(0).getOrDefault(Labels.POOL_LABEL, "<pool>");
   }
 
   ToolCommands toolCommands() {
@@ -93,7 +113,14 @@ final class RunbookNameMapping {
 
   /** Returns the real name of the example pod with the given ordinal. */
   String pod(int number) {
-    return number < pods.size() ? pods.get(number) : first.podName(number);
+    if (isByOrdinal) {
+      return first.podName(number);
+    }
+    return switch (number) {
+      case HEALTHY_POD -> healthy.podName();
+      case AFFECTED_POD -> affected.map(KafkaNode::podName).orElse("<pod>");
+      default -> "<chosen-pod>";
+    };
   }
 
   private Workload workload(int number) {
@@ -101,7 +128,7 @@ final class RunbookNameMapping {
   }
 
   String nodeId(int number) {
-    return cluster.nodeId(pod(number)).map(String::valueOf).orElse("NODE_ID");
+    return cluster.nodeId(pod(number)).map(String::valueOf).orElse("<node-id>");
   }
 
   /** Returns a pod's PVC names, separated by spaces. */

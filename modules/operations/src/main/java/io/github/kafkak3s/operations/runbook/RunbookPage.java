@@ -1,5 +1,7 @@
 package io.github.kafkak3s.operations.runbook;
 
+import static io.github.kafkak3s.operations.runbook.RunbookNameMapping.AFFECTED_POD;
+
 import io.github.kafkak3s.manifests.ManifestModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,12 +16,14 @@ import java.util.regex.Pattern;
 /**
  * Adapts a runbook to a specific cluster by substituting the cluster's real names. Runbooks are
  * written for an example cluster without TLS, named {@code kafka} in the namespace {@code kafka},
- * so that their commands can be copied as they are. Lines that start with {@code # with tls:} are
- * uncommented for TLS clusters and removed otherwise.
+ * so that their commands can be copied as they are. {@link RunbookNameMapping} has the roles of its
+ * pods. Lines that start with {@code # with tls:} are uncommented for TLS clusters and removed
+ * otherwise.
  */
 public final class RunbookPage {
   private static final Set<String> RUNBOOKS = Set.of(
       "agent",
+      "backup",
       "cert-manager",
       "clocks",
       "consumer-groups",
@@ -37,6 +41,7 @@ public final class RunbookPage {
       "protection",
       "rebuild-k3s",
       "replace-a-disk",
+      "replace-a-voter",
       "rolling-updates",
       "rotating-the-ca",
       "running",
@@ -49,10 +54,25 @@ public final class RunbookPage {
       "upgrading");
 
   private static final Pattern TLS_ONLY_LINE = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
-  private static final String EXAMPLE_CLUSTER_SENTENCE =
-      "This is for the cluster `kafka` in the namespace `kafka`.";
-  private static final String SINGLE_BROKER_WARNING =
-      " It has one broker, whose disk holds the only copy of every record.";
+
+  /** The runbooks whose example pods are the pods of one pool, rather than roles in an incident. */
+  private static final Set<String> PAGES_BY_ORDINAL =
+      Set.of("declared-volumes", "rebuild-k3s", "scaling");
+
+  /** The example names in commands that no manifest determines. */
+  private static final Map<String, String> PLACEHOLDERS = Map.of(
+      "orders", "<topic>",
+      "billing", "<group>",
+      "shop", "<user>",
+      "backup-storage", "<storage-secret>",
+      "pv backups", "pv <volume>",
+      "roles/kafka", "roles/<role>");
+
+  private static final Pattern NAME_FOR_PLACEHOLDER =
+      Pattern.compile("\\b(?:" + String.join("|", PLACEHOLDERS.keySet()) + ")\\b");
+
+  private static final Pattern ANY_COMMAND = Pattern.compile("```sh\\R[^`]*```|`kubectl [^`]*`");
+  private static final Pattern ANY_PLACEHOLDER = Pattern.compile("<[a-z][a-z0-9 -]*>");
 
   /** Matches a shell block or code span with a command for the example cluster. */
   private static final Pattern EXAMPLE_COMMAND =
@@ -78,12 +98,18 @@ public final class RunbookPage {
         text -> names.host(text.charAt("kafka-".length()) - '0'));
     replacements.put("data-kafka-[0-9]", text -> names.pvcNames(parseLastDigit(text)));
     replacements.put(
-        "(?<=--broker-id |--controller-id |--entity-name |Isr: )[0-9](?!\\w)",
+        "(?<=--broker-id |--controller-id |--entity-name |node_id=)[0-9](?!\\w)",
         text -> names.nodeId(parseLastDigit(text)));
+    // The init container of a healthy broker has ended, so this pod is the first controller.
+    replacements.put("kafka-0(?= -c format)", text -> names.firstController().podName());
+    replacements.put("\\bworker-3\\b", text -> names.affectedKubernetesNode().orElse("<node>"));
+    replacements.put("(?<![\\w-])node-[0-9]\\b", text -> "<" + text + ">");
+    replacements.put("(?<=nodePools:\\n {1,12})kafka(?=:)", text -> names.pool());
     replacements.put("(?<![\\w.-])kafka-[0-9](?!\\w)", text -> names.pod(parseLastDigit(text)));
     replacements.put("(?<![\\w.-])kafka-tls\\b", text -> names.certificateSecretName());
     replacements.put("(?<=deploy/|secrets/)kafka(?![\\w-])", text -> names.directory());
-    replacements.put("(?<=statefulset[/ ])kafka(?![\\w-])", text -> names.statefulSet());
+    replacements.put(
+        "(?<=statefulset[/ ]|StatefulSet, name: )kafka(?![\\w-])", text -> names.statefulSet());
     replacements.put(
         "(?<=-n |namespace |namespace=|namespace: |namespace `)kafka(?![\\w-])",
         text -> names.namespace());
@@ -93,7 +119,7 @@ public final class RunbookPage {
     replacements.put(
         "(?<=cluster=|cluster: |cluster `)kafka(?![\\w-])", text -> names.clusterName());
     replacements.put(
-        "(?<![\\w.-])kafka(?=-(?:bootstrap|ca|client|exporter|provision|restarter|user)\\b)",
+        "(?<![\\w.-])kafka(?=-(?:backup|bootstrap|ca|check|client|exporter|provision|prune|restarter|user|verify)\\b)",
         text -> names.clusterName());
   }
 
@@ -113,17 +139,50 @@ public final class RunbookPage {
    */
   public static String adaptRunbook(
       String name, String page, ManifestModel cluster, Optional<String> affectedPod) {
-    RunbookNameMapping names = new RunbookNameMapping(cluster, affectedPod);
-    String introduction = names.hasOneBroker()
-        ? EXAMPLE_CLUSTER_SENTENCE + SINGLE_BROKER_WARNING
-        : EXAMPLE_CLUSTER_SENTENCE;
+    boolean isByOrdinal = PAGES_BY_ORDINAL.contains(name);
+    RunbookNameMapping names = new RunbookNameMapping(cluster, affectedPod, isByOrdinal);
     String text =
         TLS_ONLY_LINE.matcher(page).replaceAll(names.toolCommands().isSecured() ? "$1$2" : "");
     List<String> paragraphs = new ArrayList<>(List.of(text.split("\\R{2}", -1)));
-    paragraphs.removeIf(
-        paragraph -> paragraph.contains("`mvn kafka-k3s:explain -Dpage=" + name + " "));
-    paragraphs.add(1, introduction);
-    return new RunbookPage(names).replaceExampleNames(String.join("\n\n", paragraphs));
+    paragraphs.removeIf(paragraph -> paragraph.contains(" kafka-k3s:explain -Dpage=" + name + " ")
+        || (names.omitsAgent() && paragraph.startsWith("With the agent, see ")));
+    String body = insertPlaceholders(String.join("\n\n", paragraphs));
+    String adapted = new RunbookPage(names).replaceExampleNames(body);
+    String introduction = introduction(names, !isByOrdinal && body.contains("kafka-2"), adapted);
+    return adapted.replaceFirst("\\R{2}", Matcher.quoteReplacement("\n\n" + introduction + "\n\n"));
+  }
+
+  private static String insertPlaceholders(String page) {
+    return ANY_COMMAND
+        .matcher(page)
+        .replaceAll(command -> Matcher.quoteReplacement(NAME_FOR_PLACEHOLDER
+            .matcher(command.group())
+            .replaceAll(name -> PLACEHOLDERS.get(name.group()))));
+  }
+
+  private static String introduction(
+      RunbookNameMapping names, boolean hasAffectedPod, String adaptedPage) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add("This is for the cluster `%s` in the namespace `%s`."
+        .formatted(names.clusterName(), names.namespace()));
+    if (names.hasOneBroker()) {
+      sentences.add("It has one broker, whose disk holds the only copy of every record.");
+    }
+    if (hasAffectedPod && names.knowsAffectedPod()) {
+      sentences.add("The affected pod is `%s`.".formatted(names.pod(AFFECTED_POD)));
+      names
+          .affectedKubernetesNode()
+          .ifPresent(node -> sentences.add("`storage.nodes` puts it on `%s`.".formatted(node)));
+    } else if (hasAffectedPod) {
+      sentences.add("To fill in `<pod>`, pass the name of the affected pod with `-Dpod`.");
+    }
+    if (ANY_COMMAND
+        .matcher(adaptedPage)
+        .results()
+        .anyMatch(command -> ANY_PLACEHOLDER.matcher(command.group()).find())) {
+      sentences.add("Replace the names in angle brackets before you run a command.");
+    }
+    return String.join(" ", sentences);
   }
 
   /** Returns whether a page contains {@code kubectl} commands for the example cluster. */
@@ -137,7 +196,7 @@ public final class RunbookPage {
    */
   public static String adaptCommands(
       String page, ManifestModel cluster, Optional<String> affectedPod) {
-    RunbookPage runbook = new RunbookPage(new RunbookNameMapping(cluster, affectedPod));
+    RunbookPage runbook = new RunbookPage(new RunbookNameMapping(cluster, affectedPod, false));
     return EXAMPLE_COMMAND
         .matcher(page)
         .replaceAll(

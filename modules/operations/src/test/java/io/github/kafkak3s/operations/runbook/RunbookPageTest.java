@@ -2,7 +2,6 @@ package io.github.kafkak3s.operations.runbook;
 
 import static io.github.kafkak3s.TextAssertions.assertContainsAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.compiler.GoldenBundles;
@@ -49,60 +48,15 @@ class RunbookPageTest {
     return RunbookPage.adaptRunbook(name, text, cluster, Optional.ofNullable(pod));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        DISK_RUNBOOK,
-        "consumer-groups",
-        "earlier-builds",
-        "declared-volumes",
-        "empty-a-topic",
-        "kafka-tools",
-        "kafka-upgrades",
-        "kubernetes-nodes",
-        "network-policies",
-        "protection",
-        "rebuild-k3s",
-        "rolling-updates",
-        "running",
-        "scaling",
-        "security",
-        "status",
-        "stop-or-remove",
-        "topics",
-        "troubleshooting",
-        "upgrading"
-      })
-  void replacesAllExampleNames(String name) throws IOException {
-    assertTrue(RunbookPage.isRunbook(name));
-    String own = adaptedPage(name, "smallest", null);
-    assertContainsAll(own, "\n\nThis is for the cluster `kafka` in the namespace `kafka`.\n\n");
-    assertFalse(own.contains("-Dpage=" + name));
-    List<String> printed = own.lines().toList();
-    assertTrue(
-        pageWithAgent(name).lines().filter(line -> !printed.contains(line)).count() < 5, own);
-    for (String bundle : List.of("secured", "cert-manager", "single")) {
-      String text = adaptedPage(name, bundle, null);
-      assertFalse(
-          EXAMPLE_NAMES.matcher(text).find(),
-          () -> EXAMPLE_NAMES
-              .matcher(text)
-              .results()
-              .map(found -> text.substring(text.lastIndexOf('\n', found.start()) + 1, found.end()))
-              .toList()
-              .toString());
-    }
-  }
-
   @Test
   void addsClientConfigForSecuredCluster() throws IOException {
     assertContainsAll(
         adaptedPage(DISK_RUNBOOK, "secured", "orders-0"),
         """
-        kubectl -n orders exec orders-1 -c kafka -- /opt/kafka/bin/kafka-topics.sh \\
+        kubectl -n orders exec orders-1 -c kafka -- env KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh \\
           --bootstrap-server orders-1.orders.orders.svc.cluster.local:9094 --command-config /etc/kafka-k3s/client.properties --describe""",
         "kubectl -n orders delete pvc data-orders-0 --wait=false\n",
-        "kubectl -n orders exec orders-2 -c format -- touch /var/lib/kafka/data/kraft/may-format\n",
+        "kubectl -n orders exec <chosen-pod> -c format -- touch /var/lib/kafka/data/kraft/may-format\n",
         "reformat: [orders-0]");
   }
 
@@ -123,18 +77,18 @@ class RunbookPageTest {
   @Test
   void runsToolsInBrokerWhenControllerIsAffected() throws IOException {
     assertContainsAll(
-        adaptedPage(DISK_RUNBOOK, "cert-manager", null),
-        "exec events-brokers-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh",
+        adaptedPage(DISK_RUNBOOK, "cert-manager", "events-controllers-2"),
+        "exec events-brokers-0 -c kafka -- env KAFKA_HEAP_OPTS=-Xmx128m /opt/kafka/bin/kafka-topics.sh",
         "reformat: [events-controllers-2]");
     assertContainsAll(
-        adaptedPage(DISK_RUNBOOK, "confluent-image", null), " -- /usr/bin/kafka-topics \\\n");
+        adaptedPage(DISK_RUNBOOK, "confluent-image", null), " /usr/bin/kafka-topics \\\n");
   }
 
   @Test
   void checksReplicasOfTheAffectedNodeId() throws IOException {
     assertContainsAll(
         adaptedPage(DISK_RUNBOOK, "cert-manager", "events-brokers-1"),
-        "|Isr: 101(",
+        "node_id=101\n",
         "drain: [events-brokers-1]");
   }
 

@@ -49,6 +49,8 @@ public class ReplicaCheckAllReleasesTest {
       BareNode.ProcessResult failed = kubectl.tryRun(check.replace("--describe", "--unknown"));
       assertNotEquals(0, failed.exitCode());
       assertFalse(failed.output().contains(SAFE_TO_DELETE_MESSAGE), failed::output);
+      String withoutId = kubectl.tryRun(check.replace("node_id=2", "node_id=")).output();
+      assertFalse(withoutId.contains(SAFE_TO_DELETE_MESSAGE), withoutId);
     }
   }
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 public class RunbookAllReleasesTest {
   private static final String UPGRADE_RUNBOOK = "docs/kafka-upgrades.md";
   private static final String DISK_RUNBOOK = "docs/replace-a-disk.md";
+  private static final String VOTER_RUNBOOK = "docs/replace-a-voter.md";
   private static final Pattern LOST_VOTER_ROW =
       Pattern.compile("(?m)^2\\s+(\\S+)\\s.*\\sFollower\\s*$");
 
@@ -154,7 +155,7 @@ public class RunbookAllReleasesTest {
       kubectl.mountPropertiesFile(
           "kafka-2",
           nodeConfig(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
-      Runbook disk = Runbook.of(DISK_RUNBOOK);
+      Runbook disk = Runbook.of(VOTER_RUNBOOK);
       runWithRetries(kubectl, disk.findBlock("remove-controller", "DIRECTORY_ID", lost.group(1)));
       String said = runWithRetries(kubectl, disk.findBlock("add-controller"));
       assertTrue(said.contains("CONTROLLER://kafka-2.kafka.kafka.svc.cluster.local:9093"), said);
@@ -201,7 +202,7 @@ public class RunbookAllReleasesTest {
   }
 
   private static String describeQuorum(LoopbackKubectl kubectl) throws Exception {
-    return kubectl.run(Runbook.of(DISK_RUNBOOK).findBlock("describe --replication"));
+    return kubectl.run(Runbook.of(VOTER_RUNBOOK).findBlock("describe --replication"));
   }
 
   private static String finalizedFeatureLevel(LoopbackKubectl kubectl, String feature)

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * @param page the page name, for example {@code replace-a-disk}
  * @param environment the selected environment, or null if none is selected
- * @param pod the pod that the commands apply to, or null to use a default pod
+ * @param pod the pod that the commands apply to, or null to print a placeholder
  */
 record ClusterPage(BuildModule module, String page, String environment, String pod) {
   /**
@@ -48,13 +48,16 @@ record ClusterPage(BuildModule module, String page, String environment, String p
 
   /**
    * Adapts a page to the selected cluster. A runbook is adapted throughout, and a rule page only in
-   * its commands. Other pages are returned unchanged, without reading the clusters.
+   * its commands. Other pages keep their example names, and the clusters are not read.
    */
   String fillInClusterNames(String text, Supplier<List<CommittedManifests>> clusters)
       throws TaskFailureException {
     boolean isRunbook = RunbookPage.isRunbook(page);
-    if (!isRunbook && !(isRulePage() && RunbookPage.hasCommands(text))) {
+    if (!isRunbook && !RunbookPage.hasCommands(text)) {
       return text;
+    }
+    if (!isRunbook && !isRulePage()) {
+      return "The commands on this page use example names. Replace them with your own.\n\n" + text;
     }
     List<CommittedManifests> chosen = select(clusters.get());
     if (environment != null && chosen.isEmpty()) {

@@ -157,7 +157,7 @@ public final class DiskErrors {
           (error, match) -> Problem.error(
                   "The controller has a new disk, but the quorum still expects its old disk")
               .withHelp("do not format another disk until this is resolved. Follow"
-                  + " docs/replace-a-disk.md, \"If the new disk does not become a voter\"")),
+                  + " docs/replace-a-voter.md, \"If the new disk does not become a voter\"")),
       KnownError.of(
           "doesn't match the local key|another broker is"
               + " registered|DuplicateBrokerRegistration|DUPLICATE_BROKER_REGISTRATION",
