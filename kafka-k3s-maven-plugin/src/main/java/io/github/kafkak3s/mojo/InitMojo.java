@@ -4,6 +4,7 @@ import io.github.kafkak3s.tasks.KafkaYaml;
 import io.github.kafkak3s.tasks.TaskExecutionException;
 import io.github.kafkak3s.tasks.TaskFailureException;
 import io.github.kafkak3s.tasks.init.InitTask;
+import io.github.kafkak3s.tasks.init.ProductionOptions;
 import java.io.File;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoExecution;
@@ -12,10 +13,11 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Creates a kafka.yaml file. By default, this is a commented starter file with a random cluster ID;
- * set the {@code manifests} parameter to import an existing cluster instead. The goal also writes a
- * JSON Schema for completion and validation in your editor, and prints the plugin configuration to
- * add to your POM. It never overwrites a file and does not require a Maven project.
+ * Creates a kafka.yaml file. By default, this is a commented starter file with a random cluster ID.
+ * Set {@code production} for a cluster that you will keep, or {@code manifests} to import an
+ * existing cluster. The goal also writes a JSON Schema for completion and validation in your
+ * editor, and prints the plugin configuration to add to your POM. It never overwrites a file and
+ * does not require a Maven project.
  */
 @Mojo(name = "init", requiresProject = false, aggregator = true, threadSafe = true)
 public final class InitMojo extends AbstractGoalMojo {
@@ -56,6 +58,28 @@ public final class InitMojo extends AbstractGoalMojo {
   @Parameter(property = "kafka-k3s.singleNode", defaultValue = "false")
   private boolean singleNode;
 
+  /**
+   * Writes the file of the production checklist, with TLS, declared volumes and backups, and prints
+   * the steps that deploy it. See docs/production.md.
+   */
+  @Parameter(property = "kafka-k3s.production", defaultValue = "false")
+  private boolean production;
+
+  /**
+   * The kubectl context whose nodes and Prometheus the production file must fit. The goal only
+   * reads from that cluster. Without this parameter, it contacts no cluster, and you enter the node
+   * names.
+   */
+  @Parameter(property = "kafka-k3s.context")
+  private String context;
+
+  /**
+   * The backup repository of the production file, such as {@code s3:https://s3.example.com/kafka}.
+   * Without this parameter, you enter it in the file.
+   */
+  @Parameter(property = "kafka-k3s.backupRepository")
+  private String backupRepository;
+
   /** Skips this goal. */
   @Parameter(property = "kafka-k3s.init.skip", defaultValue = "false")
   private boolean skipInit;
@@ -75,11 +99,30 @@ public final class InitMojo extends AbstractGoalMojo {
             manifests,
             Optional.ofNullable(agent).map(Boolean::valueOf),
             singleNode,
+            productionOptions(),
             projectName)
         .run();
     if (project.getPlugin(module().execution().getPlugin().getKey()) == null) {
       pluginConfigurationHint(project, module().execution()).lines().forEach(getLog()::info);
     }
+  }
+
+  private Optional<ProductionOptions> productionOptions() throws TaskFailureException {
+    // To kubectl, an empty name means the current context, which the user has not named.
+    Optional<String> namedContext = Optional.ofNullable(context).filter(text -> !text.isBlank());
+    if (production) {
+      return Optional.of(
+          new ProductionOptions(namedContext, Optional.ofNullable(backupRepository)));
+    }
+    if (backupRepository != null) {
+      throw new TaskFailureException(
+          "kafka-k3s.backupRepository needs kafka-k3s.production, because only that file has backups");
+    }
+    // A POM can set the context for other goals, so it is not an error.
+    if (namedContext.isPresent()) {
+      getLog().info("No cluster is read, because kafka-k3s.context needs kafka-k3s.production");
+    }
+    return Optional.empty();
   }
 
   private static String pluginConfigurationHint(MavenProject project, MojoExecution execution) {

@@ -28,7 +28,7 @@ class RestoreRehearsalTest extends GitProjectCases {
         DocumentationExamples.readExampleFiles(DOCS.resolve("production.md")).get("kafka.yaml");
     Path file = Files.writeString(directory.resolve("kafka.yaml"), checklist);
     commitToMain();
-    edit("\nspec:\n", "\nspec:\n  bootstrap: false\n");
+    edit("bootstrap: true", "bootstrap: false");
     run(generate);
     commit();
 

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.manifests;
 
 import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,20 @@ public record KubernetesNode(
     Optional<Quantity> memory,
     Optional<Quantity> disk,
     boolean isSchedulable) {
+  /** The label of a K3s server. */
+  public static final String SERVER_LABEL = "node-role.kubernetes.io/control-plane";
+
+  /** The memory that K3s itself uses, in bytes (K3s documentation, "Resource Profiling"). */
+  private static final BigDecimal SERVER_OVERHEAD_BYTES = BigDecimal.valueOf(1_600_000_000L);
+
+  private static final BigDecimal AGENT_OVERHEAD_BYTES = BigDecimal.valueOf(275_000_000L);
+
+  /** Returns the bytes of memory that K3s leaves for pods, if the node's memory is known. */
+  public Optional<BigDecimal> memoryForPods() {
+    BigDecimal overhead = isServer ? SERVER_OVERHEAD_BYTES : AGENT_OVERHEAD_BYTES;
+    return memory.map(all -> all.amount().subtract(overhead).max(BigDecimal.ZERO));
+  }
+
   /** Returns a schedulable node of unknown size. */
   public static KubernetesNode placeholder(String name, boolean isServer) {
     return new KubernetesNode(

@@ -60,8 +60,8 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             "secret: storage",
             // Starts then load a metadata snapshot, as they do in a cluster that is over an hour
             // old.
-            "\n  topics:\n",
-            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n  topics:\n",
+            "\n  config:\n",
+            "\n  config:\n    metadata.log.max.snapshot.interval.ms: 120000\n",
             // The workload creates its own topics.
             "writes: [orders.placed]",
             "superUser: true",
@@ -70,6 +70,8 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             // The storage without TLS and the superuser are warnings.
             "failOn: warning",
             "failOn: error");
+    // Schedules add this field themselves.
+    file = file.replaceFirst("(?m)^  bootstrap: .*\n", "");
     // The lab has neither the exporter's image nor the Prometheus Operator.
     return file.replaceFirst("(?m)^  metrics:.*\n(    .*\n)+", "");
   }
@@ -80,8 +82,8 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
       case NO_SYNC ->
         replace(
             replace(file, ", powerCut: true", ""),
-            "\n  config:\n",
-            "\n  config:\n    log.flush.interval.messages: " + Long.MAX_VALUE + "\n");
+            "log.flush.interval.messages: 1 ",
+            "log.flush.interval.messages: " + Long.MAX_VALUE + " ");
       case MANUAL_RECOVERY -> replace(file, "\nspec:\n", "\nspec:\n  automaticRecovery: false\n");
       case NO_AGENT -> file;
       case TWO_DISKS -> replace(file, "size: 50Gi\n", "size: 40Gi\n        volumes: 2\n");

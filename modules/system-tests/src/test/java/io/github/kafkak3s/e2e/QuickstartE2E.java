@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.brokers.local.FreePorts;
 import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -46,9 +44,7 @@ class QuickstartE2E {
   }
 
   private static void generateProject(Runbook page) throws IOException {
-    TestProject project = testCluster.project();
-    Files.delete(project.directory().resolve("kafka.yaml"));
-    project.write("pom.xml", Runbook.inLanguage(PAGE, "xml").findBlock("<project"));
+    testCluster.project().startWithOnlyPom();
     run(page.findBlock("kafka-k3s:init", ":init", ":init -Dkafka-k3s.singleNode"));
     run(page.findBlock("git init"));
     appendToKafkaYaml("{partitions: 1}");
@@ -79,13 +75,7 @@ class QuickstartE2E {
     }
   }
 
-  /** Runs a block of the page with this build's Maven and without the user's Git configuration. */
   private static String run(String block) {
-    String script = """
-        export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-        git() { command git -c user.name=test -c user.email=test@example.org "$@"; }
-        mvn() { command '%s' "$@"; }
-        %s""".formatted(String.join("' '", TestProject.mavenLauncher()), block);
-    return testCluster.project().start(List.of("sh", "-ec", script)).awaitExit().outputOrFail();
+    return testCluster.project().runScript(block);
   }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak3s.e2e;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.CaseFiles;
+import io.github.kafkak3s.loopback.Runbook;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +63,12 @@ final class TestProject {
    */
   void copyReleasedCase(String name) throws IOException {
     CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)).forEach(this::write);
+  }
+
+  /** Removes kafka.yaml, and writes the POM of the quickstart. */
+  void startWithOnlyPom() throws IOException {
+    Files.delete(directory.resolve("kafka.yaml"));
+    write("pom.xml", Runbook.inLanguage("docs/quickstart.md", "xml").findBlock("<project"));
   }
 
   /** Replaces text in kafka.yaml. */
@@ -136,6 +143,19 @@ final class TestProject {
   /** Runs a shell command line, such as a command from the docs or from a goal's output. */
   Command.Result sh(String line) {
     return start(List.of("sh", "-c", line)).awaitExit();
+  }
+
+  /**
+   * Runs shell commands, such as a block of a page, with this build's Maven and without the user's
+   * Git configuration. Returns their output, and fails if a command fails.
+   */
+  String runScript(String commands) {
+    String script = """
+        export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+        git() { command git -c user.name=test -c user.email=test@example.org "$@"; }
+        mvn() { command '%s' "$@"; }
+        %s""".formatted(String.join("' '", mavenLauncher()), commands);
+    return start(List.of("sh", "-ec", script)).awaitExit().outputOrFail();
   }
 
   Command start(List<String> arguments) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * {@code logs}, and {@code exec} for read-only commands. Only {@link #secret} reads the content of
  * a Secret.
  */
-public final class Kubectl implements ClusterQueries {
+public final class Kubectl implements ClusterQueries, SurveyQueries {
   private static final String NAMESPACE_KINDS =
       "statefulsets,pods,persistentvolumeclaims,configmaps,services,"
           + "poddisruptionbudgets,jobs,events,deployments,replicasets,networkpolicies,"
@@ -161,6 +161,16 @@ public final class Kubectl implements ClusterQueries {
   @Override
   public QueryResult clusterObjects() {
     return runGetCommand(CLUSTER_KINDS);
+  }
+
+  @Override
+  public QueryResult nodes() {
+    return runGetCommand("nodes");
+  }
+
+  @Override
+  public QueryResult prometheuses() {
+    return runGetCommand("prometheuses.monitoring.coreos.com", "--all-namespaces", "-o", "json");
   }
 
   @Override

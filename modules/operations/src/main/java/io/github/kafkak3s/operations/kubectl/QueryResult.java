@@ -43,6 +43,11 @@ public record QueryResult(String text, String error, Outcome outcome) {
     return error.contains("the server doesn't have a resource type");
   }
 
+  /** Returns whether the user lacks the permission for the query. */
+  public boolean isForbidden() {
+    return error.contains("(Forbidden)");
+  }
+
   /** Returns whether {@code kubectl exec} has run its command, and that command has failed. */
   public boolean hasCommandFailedInPod() {
     return error.contains("command terminated with exit code");

@@ -15,17 +15,20 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Writes a starter kafka.yaml, or imports existing manifests. Never overwrites a file.
+ * Writes a starter or production kafka.yaml, or imports existing manifests. Never overwrites a
+ * file.
  *
  * @param name the name of the cluster, or null for the default
- * @param manifests the manifests to import, or null to write a starter file
+ * @param manifests the manifests to import, or null to write a new file
  * @param agent the value of {@code spec.agent}, or empty for the default
  * @param isSingleNode whether the starter file has one Kafka node instead of three
+ * @param production the options of a production file, or empty for another kind of file
  * @param projectName the default name of the cluster; if empty, the directory name is used
  */
 public record InitTask(
@@ -35,6 +38,7 @@ public record InitTask(
     File manifests,
     Optional<Boolean> agent,
     boolean isSingleNode,
+    Optional<ProductionOptions> production,
     Optional<String> projectName) {
   public void run() throws TaskExecutionException, TaskFailureException {
     ProjectPaths paths = module.paths();
@@ -43,19 +47,56 @@ public record InitTask(
       throw new TaskFailureException(
           paths.displayPath(target) + " already exists, and init never overwrites a file");
     }
-    if (isSingleNode && manifests != null) {
-      throw new TaskFailureException(
-          "kafka-k3s.singleNode cannot be combined with kafka-k3s.manifests, because an import keeps the Kafka nodes of the old cluster. Remove one of these parameters");
+    rejectConflictingParameters();
+    String written = paths.relativeToProject(target);
+    Map<String, String> options =
+        written.equals(KafkaYaml.DEFAULT_FILE_NAME) ? Map.of() : Map.of("kafka-k3s.file", written);
+    ImportTask importer = new ImportTask(module.log(), paths, target, agent);
+    String clusterId = ClusterIds.random(new SecureRandom());
+    if (production.isPresent()) {
+      ProductionFile content = production
+          .get()
+          .prepareFile(
+              chooseClusterName(paths.base()),
+              clusterId,
+              agent.orElse(false),
+              importer.linter(),
+              module.log());
+      List<Path> files = write(target, content.render());
+      new ProductionSteps(module, content, files, options, production.get().context()).print();
+      return;
     }
     String text = manifests == null
         ? StarterFile.render(
             chooseClusterName(paths.base()),
-            ClusterIds.random(new SecureRandom()),
+            clusterId,
             KafkaYamlSchema.FILE_NAME,
             agent.orElse(false),
             isSingleNode)
-        : new ImportTask(module.log(), paths, target, agent)
-            .generateKafkaYaml(module.resolveManifestsPath(manifests), name);
+        : importer.generateKafkaYaml(module.resolveManifestsPath(manifests), name);
+    write(target, text);
+    module.log().info("Next: run " + module.goalCommand("generate", options));
+  }
+
+  private void rejectConflictingParameters() throws TaskFailureException {
+    if (isSingleNode && manifests != null) {
+      throw new TaskFailureException(
+          "kafka-k3s.singleNode cannot be combined with kafka-k3s.manifests, because an import keeps the Kafka nodes of the old cluster. Remove one of these parameters");
+    }
+    if (production.isPresent() && isSingleNode) {
+      throw new TaskFailureException(
+          "kafka-k3s.production cannot be combined with kafka-k3s.singleNode, because a production cluster has three Kafka nodes. Remove one of these parameters");
+    }
+    if (production.isPresent() && manifests != null) {
+      throw new TaskFailureException(
+          "kafka-k3s.production cannot be combined with kafka-k3s.manifests, because an import keeps the settings of the old cluster. Remove one of these parameters");
+    }
+  }
+
+  /** Writes kafka.yaml and any missing schema. Returns the files to commit, kafka.yaml first. */
+  private List<Path> write(Path target, String text)
+      throws TaskExecutionException, TaskFailureException {
+    ProjectPaths paths = module.paths();
     Path schema = target.resolveSibling(KafkaYamlSchema.FILE_NAME);
     try {
       Files.createDirectories(target.getParent());
@@ -70,16 +111,15 @@ public record InitTask(
           .log()
           .info("Wrote " + paths.displayPath(target)
               + (newSchema ? " and " + paths.displayPath(schema) : ""));
+      return newSchema
+          ? List.of(target, schema, SchemaAttributes.fileBeside(schema))
+          : List.of(target);
     } catch (FileAlreadyExistsException e) {
       throw new TaskFailureException(
           e.getFile() + " already exists, and init never overwrites a file", e);
     } catch (IOException e) {
       throw new TaskExecutionException("Cannot write " + paths.displayPath(target) + ": " + e, e);
     }
-    String written = paths.relativeToProject(target);
-    Map<String, String> options =
-        written.equals(KafkaYaml.DEFAULT_FILE_NAME) ? Map.of() : Map.of("kafka-k3s.file", written);
-    module.log().info("Next: run " + module.goalCommand("generate", options));
   }
 
   private String chooseClusterName(Path base) throws TaskFailureException {

@@ -14,12 +14,16 @@ final class SchemaAttributes {
 
   private SchemaAttributes() {}
 
+  static Path fileBeside(Path schema) {
+    return schema.resolveSibling(".gitattributes");
+  }
+
   /**
    * Writes a {@code .gitattributes} beside a schema. If that file exists, only prints the line to
    * add.
    */
   static void writeBeside(Path schema, BuildModule module) throws IOException {
-    Path file = schema.resolveSibling(".gitattributes");
+    Path file = fileBeside(schema);
     String name = module.paths().displayPath(file);
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       module

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.tasks.init;
 
-import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.kubernetes.Names;
 import java.util.List;
+import java.util.Map;
 
 /** The starter kafka.yaml of a new project. */
 final class StarterFile {
@@ -50,12 +50,22 @@ final class StarterFile {
    */
   static String render(
       String name, String clusterId, String schema, boolean hasAgent, boolean isSingleNode) {
-    return Resources.readText(StarterFile.class, "starter-kafka.yaml")
-        .replace("@schema@", schema)
-        .replace("@agent@", Boolean.toString(hasAgent))
-        .replace("@replicas@", isSingleNode ? "1" : "3")
-        .replace("@guarantees@\n", isSingleNode ? "" : GUARANTEES)
-        .replace("@name@", name)
-        .replace("@clusterId@", clusterId);
+    return Template.fill(
+        "starter-kafka.yaml",
+        Map.of(
+            "schema",
+            schema,
+            "name",
+            name,
+            "version",
+            Template.KAFKA_VERSION,
+            "clusterId",
+            clusterId,
+            "agent",
+            Boolean.toString(hasAgent),
+            "replicas",
+            isSingleNode ? "1" : "3",
+            "guarantees",
+            isSingleNode ? "" : GUARANTEES));
   }
 }

@@ -5,7 +5,7 @@ kind: KafkaCluster
 metadata:
   name: @name@
 spec:
-  version: 4.3.1
+  version: @version@
   clusterId: @clusterId@
   bootstrap: true # lets empty disks form a new cluster. Set it to false once Kafka runs, or lost disks can erase all topics
   # With false, Kafka is unmodified. With true, our agent runs in its JVM (mvn kafka-k3s:explain -Dpage=agent).
@@ -13,7 +13,8 @@ spec:
   nodePools:
     @name@:
       replicas: @replicas@ # each is broker and controller, and needs its own K3s node
-      storage: {size: 10Gi} # per pod; local-path cannot enlarge it later
+      storage:
+        size: 10Gi # per pod; local-path cannot enlarge it later
   config:
     log.retention.bytes: 1536Mi # per partition; Kafka deletes older records. Four full partitions fit the disk
     log.segment.bytes: 128Mi # Kafka deletes records in files of this size

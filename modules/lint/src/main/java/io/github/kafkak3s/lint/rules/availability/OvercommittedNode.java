@@ -22,13 +22,6 @@ import java.util.function.Function;
  */
 public final class OvercommittedNode implements LintRule {
   /**
-   * The memory that a K3s server itself uses, in bytes (K3s documentation, "Resource Profiling").
-   */
-  private static final BigDecimal SERVER_OVERHEAD_BYTES = BigDecimal.valueOf(1_600_000_000L);
-
-  private static final BigDecimal AGENT_OVERHEAD_BYTES = BigDecimal.valueOf(275_000_000L);
-
-  /**
    * The fraction of a disk that pods can use. The kubelet of K3s evicts pods if less than 5 % of a
    * disk is free.
    */
@@ -84,9 +77,7 @@ public final class OvercommittedNode implements LintRule {
     private BigDecimal availableCapacity(KubernetesNode host) {
       BigDecimal all = has.apply(host).orElseThrow().amount();
       return switch (this) {
-        case MEMORY_LIMIT ->
-          all.subtract(host.isServer() ? SERVER_OVERHEAD_BYTES : AGENT_OVERHEAD_BYTES)
-              .max(BigDecimal.ZERO);
+        case MEMORY_LIMIT -> host.memoryForPods().orElseThrow();
         case DISK -> all.multiply(USABLE_DISK_FRACTION);
         default -> all;
       };

@@ -2,6 +2,7 @@ package io.github.kafkak3s.operations.status.model;
 
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NodeRequirements;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
@@ -18,7 +19,6 @@ import java.util.function.Predicate;
  */
 public record KubernetesNodes(LiveObjects objects) {
   private static final String SELECTED_NODE_ANNOTATION = "volume.kubernetes.io/selected-node";
-  private static final String SERVER_LABEL = "node-role.kubernetes.io/control-plane";
 
   public boolean isKnown() {
     return !objects.ofKind("Node").isEmpty();
@@ -26,7 +26,8 @@ public record KubernetesNodes(LiveObjects objects) {
 
   /** Returns the name of the K3s server, if the cluster has agents and exactly one server. */
   public Optional<String> onlyServer() {
-    List<String> servers = namesOfMatchingNodes(node -> node.labels().containsKey(SERVER_LABEL));
+    List<String> servers =
+        namesOfMatchingNodes(node -> node.labels().containsKey(KubernetesNode.SERVER_LABEL));
     boolean hasAgents = objects.ofKind("Node").size() > servers.size();
     return servers.size() == 1 && hasAgents ? Optional.of(servers.get(0)) : Optional.empty();
   }
@@ -48,7 +49,8 @@ public record KubernetesNodes(LiveObjects objects) {
     return objects.find("Node", name).map(KubernetesNodes::hostnameOf);
   }
 
-  private static String hostnameOf(K8sObject node) {
+  /** Returns the hostname label of a Kubernetes node, or its name if it has no such label. */
+  public static String hostnameOf(K8sObject node) {
     return node.labels().getOrDefault(NodeRequirements.HOSTNAME_LABEL, node.name());
   }
 
