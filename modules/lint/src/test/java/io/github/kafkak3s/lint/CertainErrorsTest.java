@@ -109,6 +109,81 @@ class CertainErrorsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "grep -q ^num.io.threads $F || echo num.io.threads=4 >> $F",
+        "grep -qxF num.io.threads=4 $F || printf 'num.io.threads=%d\\n' 4 >> $F",
+        "if ! grep -qi io.threads $F; then echo -e '\\nnum.io.threads=4' | tee -a $F; fi",
+        "[ -z \"$EXTRA\" ] || echo \"broker.rack=$EXTRA\" >> $F",
+        "if [ -f /a ]; then echo log.roll.hours=1 >> $F; else echo log.segment.bytes=9999999 >> $F; fi",
+        "if [ -f /a ]; then sed -i /^listeners/d $F; echo listeners=$EXTRA >> $F; fi",
+        "echo broker.rack=$EXTRA >> $F; grep -v ^broker.rack $F > /tmp/a; mv /tmp/a $F",
+        "echo broker.rack=$EXTRA >> $F; sed -i '/=$/d' $F",
+        "for name in $EXTRA; do echo listener.name.$name.max.connections=9 >> $F; done",
+        "echo broker.rack=$(hostname | tr a-z A-Z) >> $F"
+      })
+  void unknownLineHidesOnlyItsOwnProperties(String line) throws IOException {
+    String variable = "F=" + FILE;
+    String file = completeFile("PLAINTEXT", "offsets.topic.replication.factor=1");
+    String slack = append("default.replication.factor=3", "min.insync.replicas=3");
+
+    assertEquals(
+        "KK3503 ERROR", lint("KK3503", brokersRunning(variable, SAMPLE, QUORUM, line, START)));
+    assertEquals(
+        "KK3501 ERROR", lint("KK3501", brokersRunning(variable, file, slack, line, START)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[ -z \"$EXTRA\" ] || echo min.insync.replicas=2 >> $F",
+        "[ -f /a ] && sed -i /^min.insync/d $F",
+        "[ -f /a ] && echo MIN=2 >> $F; sed -i s/^MIN/min.insync.replicas/ $F",
+        "[ -f /a ] && echo num.io.threads=4 >> $F; [ -f /b ] && echo min.insync.replicas=2 >> $F",
+        "[ -f /a ] && echo num.io.threads=4 >> $F; cat /extra/more.properties >> $F",
+        "cat /extra/more.properties >> $F; [ -f /a ] && echo num.io.threads=4 >> $F",
+        "if [ -f /a ]; then echo num.io.threads=4 >> $F; else echo \"$EXTRA\" >> $F; fi",
+        "echo -e 'num.io.threads=4\\nmin.insync.replicas=2' >> $F",
+        "printf '%-5s=2\\n' min.insync.replicas >> $F",
+        "echo min.$EXTRA=2 >> $F"
+      })
+  void propertyThatAnUnknownLineMayChangeCausesNoError(String line) throws IOException {
+    String file =
+        completeFile("PLAINTEXT", "default.replication.factor=3", "min.insync.replicas=3");
+
+    String findings = lint("KK3501", brokersRunning("F=" + FILE, file, line, START));
+
+    assertFalse(findings.contains("ERROR"), findings);
+  }
+
+  @Test
+  void optionalLineCausesAtMostAWarning() throws IOException {
+    String file = completeFile("PLAINTEXT", "offsets.topic.replication.factor=3");
+    String zooKeeper = append("zookeeper.connect=zk:2181");
+    String before = lint("KK.*", brokersRunning(file, START));
+
+    String after = lint("KK.*", brokersRunning(file, "[ -f /a ] && " + zooKeeper, START));
+
+    assertEquals(
+        List.of(),
+        Stream.of(after.split(", "))
+            .filter(finding -> finding.endsWith("ERROR") && !before.contains(finding))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "eval \"$EXTRA\"",
+        "sed -i -f /edits $EXTRA",
+        "echo a=b >> $EXTRA",
+        "sed -i '$a a=b' /tmp/*.properties"
+      })
+  void sampleFileIsUnknownAfterCodeThatMayChangeAnyFile(String line) throws IOException {
+    assertEquals("", lint("KK3503", brokersRunning(SAMPLE, QUORUM, line, START)));
+  }
+
+  @ParameterizedTest
   @CsvSource({"9093, ''", "9092, KK5008 ERROR"})
   void votersPortIdentifiesTheControllerListener(int port, String expected) throws IOException {
     String probe = "readinessProbe: {tcpSocket: {port: " + port + "}}";

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
+import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.ListenerAddress;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
@@ -138,9 +139,22 @@ final class ConfigSources {
             options.put(property);
           }
         }
+      } else {
+        recordOptionalProperties(properties);
       }
     }
     return text.isPresent();
+  }
+
+  private void recordOptionalProperties(Properties properties) {
+    List<String> names = properties.byName().values().stream()
+        .filter(ConfigFile.Entry::isOptional)
+        .map(ConfigFile.Entry::name)
+        .toList();
+    if (!names.isEmpty()) {
+      recordUnresolved(
+          "whether a script sets " + Texts.shortenForDisplay(String.join(", ", names)));
+    }
   }
 
   private void addCommandConfig(KafkaNodeConfigBuilder options) {

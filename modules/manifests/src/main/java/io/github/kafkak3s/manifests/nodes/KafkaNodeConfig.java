@@ -49,7 +49,7 @@ public final class KafkaNodeConfig {
   private final Map<String, NodeProperty> facts;
   private final Set<String> overridable;
   private final OptionCatalogue catalogue;
-  private final boolean complete;
+  private final Set<String> unknownPrefixes;
   private final SourceLocation locationOfAbsent;
   private final Optional<SpaceGuard.Authorizer> spaceGuard;
 
@@ -59,20 +59,21 @@ public final class KafkaNodeConfig {
    * @param properties the explicit settings and image defaults, in order
    * @param overridable the names of the properties that an unknown source may override
    * @param catalogue the config properties of the Kafka release
-   * @param complete whether every config source could be read
+   * @param unknownPrefixes the prefixes of the names that an unknown source may set; the empty
+   *     prefix covers all names
    * @param locationOfAbsent the location for reporting a missing property
    */
   KafkaNodeConfig(
       Map<String, NodeProperty> properties,
       Set<String> overridable,
       OptionCatalogue catalogue,
-      boolean complete,
+      Set<String> unknownPrefixes,
       SourceLocation locationOfAbsent,
       Optional<SpaceGuard.Authorizer> spaceGuard) {
     this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     this.overridable = Set.copyOf(overridable);
     this.catalogue = catalogue;
-    this.complete = complete;
+    this.unknownPrefixes = Set.copyOf(unknownPrefixes);
     this.locationOfAbsent = locationOfAbsent;
     this.spaceGuard = spaceGuard;
   }
@@ -95,7 +96,12 @@ public final class KafkaNodeConfig {
               Optional.empty()));
     }
     return new KafkaNodeConfig(
-        properties, Set.of(), catalogue, complete, spec.keyLocationOf("config"), Optional.empty());
+        properties,
+        Set.of(),
+        catalogue,
+        complete ? Set.of() : Set.of(""),
+        spec.keyLocationOf("config"),
+        Optional.empty());
   }
 
   /**
@@ -103,7 +109,11 @@ public final class KafkaNodeConfig {
    * set.
    */
   public boolean isComplete() {
-    return complete;
+    return unknownPrefixes.isEmpty();
+  }
+
+  private boolean mayBeSetByUnknownSource(String name) {
+    return unknownPrefixes.stream().anyMatch(name::startsWith);
   }
 
   /**
@@ -163,10 +173,11 @@ public final class KafkaNodeConfig {
   }
 
   /**
-   * Returns whether a property is definitely not set explicitly; false if any source is unknown.
+   * Returns whether a property is definitely not set explicitly; false if an unknown source may set
+   * it.
    */
   public boolean isDefinitelyUnset(String name) {
-    return complete && findExplicit(name).isEmpty();
+    return !mayBeSetByUnknownSource(name) && findExplicit(name).isEmpty();
   }
 
   /**
@@ -178,7 +189,7 @@ public final class KafkaNodeConfig {
     if (fact != null) {
       return Optional.of(fact);
     }
-    return complete ? kafkaDefault(name) : Optional.empty();
+    return mayBeSetByUnknownSource(name) ? Optional.empty() : kafkaDefault(name);
   }
 
   private Optional<NodeProperty> kafkaDefault(String name) {

@@ -33,7 +33,7 @@ final class KafkaNodeConfigBuilder {
   private final Optional<NamespaceInference> namespace;
   private final Map<String, NodeProperty> facts = new LinkedHashMap<>();
   private final Set<String> overridable = new HashSet<>();
-  private boolean complete = true;
+  private final Set<String> unknownPrefixes = new HashSet<>();
 
   /**
    * Creates a builder.
@@ -51,23 +51,24 @@ final class KafkaNodeConfigBuilder {
 
   /** Records that a config source could not be read. */
   void markIncomplete() {
-    complete = false;
+    unknownPrefixes.add("");
   }
 
   /**
-   * Records unknown properties, which may override the earlier properties but not the later ones.
+   * Records unknown properties whose names start with the prefix. They may override the earlier
+   * properties but not the later ones.
    */
-  private void addUnknownProperties() {
-    complete = false;
-    overridable.addAll(facts.keySet());
+  private void addUnknownProperties(String prefix) {
+    unknownPrefixes.add(prefix);
+    facts.keySet().stream().filter(name -> name.startsWith(prefix)).forEach(overridable::add);
   }
 
   /** Adds the entries of a properties file. */
   void addPropertiesFile(Properties file, PropertyOrigin origin) {
     boolean hasEnvProvider = hasEnvProvider(file);
     for (Entry entry : file.entries()) {
-      if (entry.name().indexOf('\0') >= 0) {
-        addUnknownProperties();
+      if (!entry.hasKnownName()) {
+        addUnknownProperties(entry.knownStartOfName());
         continue;
       }
       Optional<EnvVariable> variable =
@@ -80,6 +81,9 @@ final class KafkaNodeConfigBuilder {
           variable.isPresent() ? variable.get().valueLocation() : entry.location(),
           origin,
           variable));
+      if (entry.isOptional()) {
+        overridable.add(entry.name());
+      }
     }
   }
 
@@ -110,7 +114,9 @@ final class KafkaNodeConfigBuilder {
 
   /** Adds the environment variables that the image converts to properties. */
   void addEnvironmentVariables(Function<String, Optional<String>> option) {
-    complete &= environment.isComplete();
+    if (!environment.isComplete()) {
+      markIncomplete();
+    }
     List<EnvVariable> variables = new ArrayList<>(environment.all());
     // If a property is set both by a KAFKA_CFG_* variable and by a shorter alias, Bitnami's
     // entrypoint uses the alias, so add the aliases last.
@@ -150,7 +156,7 @@ final class KafkaNodeConfigBuilder {
       } else if (arguments.get(i).valueIfKnown().isEmpty()) {
         // An argument with an unknown value could override any property, so the configuration is
         // incomplete.
-        addUnknownProperties();
+        addUnknownProperties("");
       }
       int equals = text.indexOf('=');
       if (pair != null && equals > 0) {
@@ -201,7 +207,7 @@ final class KafkaNodeConfigBuilder {
         guard.map(this::propertiesWithoutGuard).orElse(facts),
         overridable,
         catalogue,
-        complete,
+        unknownPrefixes,
         locationOfAbsent,
         guard);
   }

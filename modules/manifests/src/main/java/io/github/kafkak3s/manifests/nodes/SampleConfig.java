@@ -105,7 +105,7 @@ final class SampleConfig {
   }
 
   private static boolean areAllEditsKnown(ProcessLaunch launch) {
-    return launch.isFullyAnalyzed()
+    return !launch.mayChangeUnknownFiles()
         && launch.runs().stream()
             .flatMap(run -> run.commands().stream())
             .filter(command -> !SIMULATED_PROGRAM.matcher(command.name()).matches())
@@ -218,7 +218,7 @@ final class SampleConfig {
   }
 
   private static boolean mayModifySampleFile(ProcessLaunch launch, String fileName) {
-    return !launch.isFullyAnalyzed()
+    return launch.mayChangeUnknownFiles()
         || launch.writtenFiles().keySet().stream().anyMatch(path -> path.endsWith("/" + fileName))
         || launch.runs().stream()
             .flatMap(run -> run.commands().stream())

@@ -39,13 +39,13 @@ record Builtins(
       case "exec" -> launcher.exec(arguments);
       case "command" -> runCommandBuiltin(arguments);
       case "read", "getopts", "mapfile", "readarray" -> {
-        run.recordUnresolved("the variables that " + name + " sets");
+        run.recordUnknownValue("the variables that " + name + " sets");
         run.markVariablesUnknown(String.join(" ", words));
         run.state.in = StreamContent.UNKNOWN_INPUT;
         run.state.status = ShellState.UNKNOWN_STATUS;
       }
       case "let" -> {
-        run.recordUnresolved("an arithmetic command");
+        run.recordUnknownValue("an arithmetic command");
         run.markVariablesUnknown(Arithmetic.assignedVariableNames(String.join(" ", words)));
         run.state.status = ShellState.UNKNOWN_STATUS;
       }

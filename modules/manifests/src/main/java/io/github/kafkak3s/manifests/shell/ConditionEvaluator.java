@@ -67,7 +67,7 @@ final class ConditionEvaluator {
   }
 
   private TriState recordUnsupportedTest(String description) {
-    run.recordUnresolved("the test " + ShellText.ofRaw(description));
+    run.recordUnknownValue("the test " + ShellText.ofRaw(description));
     return TriState.UNKNOWN;
   }
 

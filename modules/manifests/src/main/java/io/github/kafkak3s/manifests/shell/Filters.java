@@ -55,7 +55,7 @@ record Filters(RunState run) {
 
   /** Records an unsupported invocation and returns unknown output. */
   Result unsupportedResult(String description) {
-    run.recordUnresolved("the output of " + description);
+    run.recordUnknownValue("the output of " + description);
     return new Result(StreamContent.unknown(run.currentScriptLine()), ShellState.UNKNOWN_STATUS);
   }
 

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.manifests.shell;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 
 /** Simulates {@code grep}. */
@@ -36,7 +37,10 @@ record Grep(RunState run, Filters filters) {
       String line = lines.get(i);
       if (!ShellText.isKnown(line)) {
         uncertain = true;
-        out.add(ShellText.RAW_UNKNOWN, input.originOfLine(i));
+        out.add(
+            ShellText.RAW_UNKNOWN,
+            input.originOfLine(i),
+            flags.contains("o") ? Set.of() : input.candidatesOf(i, line));
         continue;
       }
       Matcher matcher = regex.matcher(line, run.budget);

@@ -3,6 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Simulates {@code echo} and {@code printf}. */
 record PrintCommands(RunState run) {
@@ -22,9 +23,9 @@ record PrintCommands(RunState run) {
       ShellField argument = arguments.get(i);
       String text = argument.isGlob() ? ShellText.RAW_UNKNOWN : argument.raw();
       if (NON_PORTABLE_ECHO_SYNTAX.matcher(text).find()) {
-        run.recordUnresolved(
+        run.recordUnknownValue(
             "echo with a backslash or an option, which shells print in different ways");
-        run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
+        writeUnknownLines(echoedText(arguments));
         return;
       }
       ScriptLine position = new ScriptLine(run.source, argument.line);
@@ -37,6 +38,23 @@ record PrintCommands(RunState run) {
       out = out.plus(withSourceLines(text, argument, position));
     }
     run.writeToStdout(isOpen ? out : out.plus(StreamContent.of("\n", run.currentScriptLine())));
+  }
+
+  private static String echoedText(List<ShellField> arguments) {
+    return arguments.stream()
+        .map(argument -> argument.isGlob() ? ShellText.RAW_UNKNOWN : argument.raw())
+        .dropWhile(word -> word.matches("-[neE]+"))
+        .collect(Collectors.joining(" "))
+        .replace("\\n", "\n");
+  }
+
+  /** Prints unknown lines. Each can only start like a line of the text, up to its first escape. */
+  private void writeUnknownLines(String text) {
+    List<String> starts = ShellText.lines(text).stream()
+        .filter(line -> !line.isEmpty())
+        .map(line -> line.replaceFirst("[\\\\\0].*|$", ShellText.RAW_UNKNOWN))
+        .toList();
+    run.writeToStdout(StreamContent.anyOf(starts, run.currentScriptLine()));
   }
 
   /**
@@ -66,8 +84,10 @@ record PrintCommands(RunState run) {
     String[] texts = format.split("%s", -1);
     if (String.join("", texts).matches("(?s)-.*|.*[%\\\\\0].*")
         || SimpleCommandRunner.hasUnknownWordCount(arguments)) {
-      run.recordUnresolved("the format of printf");
-      run.writeToStdout(StreamContent.unknown(run.currentScriptLine()));
+      run.recordUnknownValue("the format of printf");
+      boolean mayAddLines = format.startsWith("-")
+          || words.stream().skip(1).anyMatch(word -> word.contains("\n") || word.contains("\\"));
+      writeUnknownLines(mayAddLines ? ShellText.RAW_UNKNOWN : format.replace('%', '\\'));
       if (words.contains("-v")) {
         run.markVariablesUnknown(String.join(" ", words));
       }

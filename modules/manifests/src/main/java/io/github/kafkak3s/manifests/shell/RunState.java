@@ -68,6 +68,9 @@ final class RunState {
   /** Whether the script has a syntax error, which makes its outcome unknown. */
   boolean unreadable;
 
+  /** Whether unsupported code may have changed files that are not among the written files. */
+  boolean mayChangeOtherFiles;
+
   /**
    * The number of enclosing constructs, such as conditions, that handle a command failure so that
    * it does not end the script.
@@ -109,8 +112,17 @@ final class RunState {
     return new ScriptLine(source, line);
   }
 
-  /** Records an unsupported construct, at most once per line. */
+  /** Records an unsupported construct that may change any file. */
   void recordUnresolved(String description) {
+    mayChangeOtherFiles = true;
+    recordUnknownValue(description);
+  }
+
+  /**
+   * Records an unsupported construct, at most once per line. The caller marks every value and file
+   * that the construct can change as unknown.
+   */
+  void recordUnknownValue(String description) {
     if (unresolved.size() < 100) {
       unresolved.computeIfAbsent(
           System.identityHashCode(source) + ":" + line,

@@ -25,6 +25,8 @@ import java.util.SortedMap;
  * @param unresolved the unsupported constructs, in order
  * @param mayHaveUnknownVariables whether unsupported code may have set variables that are not in
  *     {@code environment}
+ * @param mayChangeOtherFiles whether unsupported code may have changed files that are not in
+ *     {@code writtenFiles}; the effects of {@code commands} do not count
  * @param failure the location and reason of the failure, if the script fails on every known path
  */
 public record ScriptRun(
@@ -37,6 +39,7 @@ public record ScriptRun(
     List<String> executedScripts,
     List<Issue> unresolved,
     boolean mayHaveUnknownVariables,
+    boolean mayChangeOtherFiles,
     Optional<Issue> failure) {
   public ScriptRun {
     mainProcesses = List.copyOf(mainProcesses);

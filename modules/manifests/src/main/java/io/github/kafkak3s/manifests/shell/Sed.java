@@ -1,7 +1,11 @@
 package io.github.kafkak3s.manifests.shell;
 
+import io.github.kafkak3s.manifests.shell.StreamContent.Line;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -74,6 +78,8 @@ record Sed(RunState run, Filters filters) {
       String path = run.resolvePath(file);
       if (run.fileContent(path) != null) {
         run.state.files.put(path, StreamContent.unknown(run.currentScriptLine()));
+      } else {
+        run.mayChangeOtherFiles = true;
       }
     }
     return filters.unsupportedResult("sed " + ShellText.ofRaw(description));
@@ -83,23 +89,42 @@ record Sed(RunState run, Filters filters) {
     List<String> lines = input.lines();
     StreamContent.LineBuilder out = new StreamContent.LineBuilder();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i);
-      ScriptLine position = input.originOfLine(i);
-      for (int e = 0; line != null && e < edits.size(); e++) {
-        run.budget.chargeForCharacters(line.length() + 8L);
-        String changed = line.equals(ShellText.RAW_UNKNOWN) ? null : editLine(edits.get(e), line);
-        if (changed != null && edits.get(e).replacement() == null) {
-          line = ShellText.isKnown(line) ? null : ShellText.RAW_UNKNOWN;
-        } else if (changed != null) {
-          line = changed;
-          position = run.currentScriptLine();
-        }
-      }
-      if (line != null) {
-        out.add(line, position);
+      Optional<Line> edited = applyEdits(new Line(lines.get(i), input.originOfLine(i)), edits);
+      if (edited.isPresent()) {
+        Set<Line> candidates = ShellText.isKnown(lines.get(i))
+            ? Set.of()
+            : editCandidates(input.candidatesOf(i, lines.get(i)), edits);
+        out.add(edited.get().raw(), edited.get().origin(), candidates);
       }
     }
     return out.build().withSameFinalNewlineAs(input);
+  }
+
+  /** Returns empty if the line is certainly deleted. */
+  private Optional<Line> applyEdits(Line original, List<Edit> edits) {
+    Line line = original;
+    for (Edit edit : edits) {
+      run.budget.chargeForCharacters(line.raw().length() + 8L);
+      String changed = line.raw().equals(ShellText.RAW_UNKNOWN) ? null : editLine(edit, line.raw());
+      if (changed != null && edit.replacement() == null) {
+        return ShellText.isKnown(line.raw())
+            ? Optional.empty()
+            : Optional.of(new Line(ShellText.RAW_UNKNOWN, line.origin()));
+      }
+      if (changed != null) {
+        line = new Line(changed, run.currentScriptLine());
+      }
+    }
+    return Optional.of(line);
+  }
+
+  /** A candidate may be absent anyway, so only the substitutions matter. */
+  private Set<Line> editCandidates(Set<Line> candidates, List<Edit> edits) {
+    List<Edit> substitutions =
+        edits.stream().filter(edit -> edit.replacement() != null).toList();
+    Set<Line> edited = new LinkedHashSet<>();
+    candidates.forEach(line -> applyEdits(line, substitutions).ifPresent(edited::add));
+    return edited;
   }
 
   /** Returns the edited line, or null if the pattern does not match. */

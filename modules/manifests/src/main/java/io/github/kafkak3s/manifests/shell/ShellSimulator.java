@@ -96,6 +96,7 @@ public final class ShellSimulator {
         List.copyOf(run.executedScripts),
         run.unresolved(),
         end.anyMayBeSet,
+        run.mayChangeOtherFiles,
         how == ScriptOutcome.FAILS ? Optional.ofNullable(run.failure) : Optional.empty());
   }
 
@@ -113,6 +114,7 @@ public final class ShellSimulator {
         List.copyOf(run.requiredFiles.values()),
         List.copyOf(run.executedScripts),
         run.unresolved(),
+        true,
         true,
         Optional.empty());
   }

@@ -3,7 +3,11 @@ package io.github.kafkak3s.manifests.shell;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** The content of a file or pipe, with the origin of each line. Immutable. */
@@ -25,9 +29,24 @@ final class StreamContent {
   private final String raw;
   private final List<ScriptLine> positions;
 
+  /**
+   * The candidates of some lines that are not fully known, by index. Such a line stands for any
+   * number of its candidates, as after an {@code echo} under an unknown condition.
+   */
+  private final Map<Integer, Set<Line>> candidates;
+
+  /** A line without its terminator, in the form of {@link ShellText#raw}. */
+  record Line(String raw, ScriptLine origin) {}
+
   private StreamContent(String raw, List<ScriptLine> positions) {
+    this(raw, positions, Map.of());
+  }
+
+  private StreamContent(
+      String raw, List<ScriptLine> positions, Map<Integer, Set<Line>> candidates) {
     this.raw = raw;
     this.positions = positions;
+    this.candidates = candidates;
   }
 
   /** Creates content whose lines all originate from one script line. */
@@ -40,15 +59,30 @@ final class StreamContent {
   static StreamContent of(LocatedText text) {
     String raw = text.text().raw();
     ScriptLine[] positions = new ScriptLine[countLines(raw)];
+    Map<Integer, Set<Line>> candidates = new HashMap<>();
     for (int i = 0; i < positions.length; i++) {
       positions[i] = new ScriptLine(text, i + 1);
+      for (LocatedText candidate : text.candidatesOfLine(i + 1)) {
+        candidates
+            .computeIfAbsent(i, index -> new LinkedHashSet<>())
+            .add(new Line(candidate.text().raw(), new ScriptLine(candidate, 1)));
+      }
     }
-    return new StreamContent(raw, List.of(positions));
+    return new StreamContent(raw, List.of(positions), candidates);
   }
 
   /** Creates content that is entirely unknown. */
   static StreamContent unknown(ScriptLine position) {
     return of("\0\n", position);
+  }
+
+  /** Creates unknown content that consists of any number of the given lines. */
+  static StreamContent anyOf(List<String> lines, ScriptLine position) {
+    Set<Line> possibleLines = new LinkedHashSet<>();
+    lines.forEach(line -> possibleLines.add(new Line(line, position)));
+    LineBuilder out = new LineBuilder();
+    out.add(ShellText.RAW_UNKNOWN, position, possibleLines);
+    return out.build();
   }
 
   private static int countLines(String raw) {
@@ -80,6 +114,12 @@ final class StreamContent {
     return positions.get(index);
   }
 
+  /** Returns the lines that the given line of this content can stand for. */
+  Set<Line> candidatesOf(int index, String line) {
+    Set<Line> listed = candidates.get(index);
+    return listed == null ? Set.of(new Line(line, positions.get(index))) : listed;
+  }
+
   /** Returns the source location of a 1-based line. Out-of-range line numbers are clamped. */
   private SourceLocation locationOfLine(int line) {
     return positions.isEmpty()
@@ -88,7 +128,15 @@ final class StreamContent {
   }
 
   LocatedText toLocatedText() {
-    return LocatedText.of(ShellText.ofRaw(raw), this::locationOfLine);
+    return LocatedText.of(ShellText.ofRaw(raw), this::locationOfLine)
+        .withCandidates(this::locatedCandidatesOf);
+  }
+
+  private List<LocatedText> locatedCandidatesOf(int line) {
+    return candidates.getOrDefault(line - 1, Set.of()).stream()
+        .map(each ->
+            LocatedText.of(ShellText.ofRaw(each.raw()), any -> each.origin().location()))
+        .toList();
   }
 
   StreamContent plus(StreamContent other) {
@@ -96,9 +144,10 @@ final class StreamContent {
       return raw.isEmpty() ? other : this;
     }
     if ((raw.equals("\0\n") || raw.endsWith("\n\0\n")) && other.raw.startsWith("\0\n")) {
-      int kept = positions.size() - 1;
-      return new StreamContent(raw.substring(0, raw.length() - 2), positions.subList(0, kept))
-          .plus(other);
+      LineBuilder all = new LineBuilder();
+      all.addLinesOf(this);
+      all.addLinesOf(other);
+      return all.build().withSameFinalNewlineAs(other);
     }
     boolean joins = !raw.endsWith("\n");
     // If unknown lines are appended to a line that has no final newline, the rest of that line
@@ -108,7 +157,16 @@ final class StreamContent {
     int joined = (joins ? 1 : 0) + (isOpen && rest.length() > 1 ? 1 : 0);
     List<ScriptLine> all = new ArrayList<>(positions);
     all.addAll(other.positions.subList(joined, other.positions.size()));
-    return new StreamContent(ShellText.collapseUnknownParts(raw + rest), all);
+    Map<Integer, Set<Line>> allCandidates = new HashMap<>(candidates);
+    other.candidates.forEach((index, lines) -> {
+      if (index >= joined) {
+        allCandidates.put(positions.size() + index - joined, lines);
+      }
+    });
+    if (joins) {
+      allCandidates.remove(positions.size() - 1);
+    }
+    return new StreamContent(ShellText.collapseUnknownParts(raw + rest), all, allCandidates);
   }
 
   /**
@@ -141,10 +199,16 @@ final class StreamContent {
     return isEmptyOrEndsWithNewline(input) || raw.isEmpty()
         ? this
         : new StreamContent(
-            raw.substring(0, raw.length() - 1), raw.equals("\n") ? List.of() : positions);
+            raw.substring(0, raw.length() - 1),
+            raw.equals("\n") ? List.of() : positions,
+            candidates);
   }
 
   static final class LineBuilder {
+    /** A line with more candidates than this counts as entirely unknown. */
+    private static final int MAX_CANDIDATES = 200;
+
+    private final Map<Integer, Set<Line>> candidates = new HashMap<>();
     private final StringBuilder raw = new StringBuilder();
     private final List<ScriptLine> positions = new ArrayList<>();
 
@@ -157,6 +221,7 @@ final class StreamContent {
     /** Adds a line, or several lines if the text contains newlines. */
     void add(String line, ScriptLine position) {
       if (line.equals(ShellText.RAW_UNKNOWN) && lastUnknown) {
+        candidates.remove(positions.size() - 1);
         return;
       }
       lastUnknown = line.equals(ShellText.RAW_UNKNOWN);
@@ -167,8 +232,33 @@ final class StreamContent {
       }
     }
 
+    /** Adds a line that stands for any number of the given lines, unless it is fully known. */
+    void add(String line, ScriptLine position, Set<Line> possibleLines) {
+      if (ShellText.isKnown(line) || line.contains("\n")) {
+        add(line, position);
+        return;
+      }
+      Set<Line> all = new LinkedHashSet<>();
+      if (line.equals(ShellText.RAW_UNKNOWN) && lastUnknown) {
+        all.addAll(candidates.getOrDefault(positions.size() - 1, Set.of(new Line(line, position))));
+      }
+      all.addAll(possibleLines);
+      add(line, position);
+      boolean isVaguerThanCandidates = all.stream().noneMatch(each -> each.raw().equals(line));
+      if (isVaguerThanCandidates && !all.isEmpty() && all.size() <= MAX_CANDIDATES) {
+        candidates.put(positions.size() - 1, all);
+      }
+    }
+
+    private void addLinesOf(StreamContent content) {
+      List<String> lines = content.lines();
+      for (int i = 0; i < lines.size(); i++) {
+        add(lines.get(i), content.originOfLine(i), content.candidatesOf(i, lines.get(i)));
+      }
+    }
+
     StreamContent build() {
-      return raw.isEmpty() ? EMPTY : new StreamContent(raw.toString(), positions);
+      return raw.isEmpty() ? EMPTY : new StreamContent(raw.toString(), positions, candidates);
     }
   }
 
@@ -177,37 +267,9 @@ final class StreamContent {
     if (one.equals(other)) {
       return other == REMOVED ? other : one;
     }
-    List<String> left = one.lines();
-    List<String> right = other.lines();
-    int shorter = Math.min(left.size(), right.size());
-    int head = 0;
-    while (head < shorter && left.get(head).equals(right.get(head))) {
-      head++;
-    }
-    int tail = 0;
-    while (tail < shorter - head
-        && left.get(left.size() - 1 - tail).equals(right.get(right.size() - 1 - tail))) {
-      tail++;
-    }
-    LineBuilder out = new LineBuilder();
-    for (int i = 0; i < head; i++) {
-      out.add(left.get(i), one.positions.get(i));
-    }
-    int leftRest = left.size() - head - tail;
-    int rightRest = right.size() - head - tail;
-    if (leftRest == rightRest) {
-      for (int i = head; i < head + leftRest; i++) {
-        out.add(ShellText.mergeAlternatives(left.get(i), right.get(i)), one.positions.get(i));
-      }
-    } else {
-      StreamContent longer = leftRest > 0 ? one : other;
-      out.add(ShellText.RAW_UNKNOWN, longer.positions.get(head));
-    }
-    for (int i = left.size() - tail; i < left.size(); i++) {
-      out.add(left.get(i), one.positions.get(i));
-    }
-    StreamContent merged =
-        out.build().withSameFinalNewlineAs(isEmptyOrEndsWithNewline(one) ? other : one);
+    StreamContent merged = new BranchLines(one, other)
+        .merge()
+        .withSameFinalNewlineAs(isEmptyOrEndsWithNewline(one) ? other : one);
     // If only one branch ends with a newline, the end of the merged content is unknown.
     return isEmptyOrEndsWithNewline(one) == isEmptyOrEndsWithNewline(other)
         ? merged
@@ -220,7 +282,9 @@ final class StreamContent {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof StreamContent content && content.raw.equals(raw);
+    return other instanceof StreamContent content
+        && content.raw.equals(raw)
+        && content.candidates.equals(candidates);
   }
 
   @Override

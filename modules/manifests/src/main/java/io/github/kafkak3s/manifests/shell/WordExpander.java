@@ -81,7 +81,12 @@ final class WordExpander {
         fields.appendExpandedValue(
             value == null ? ShellText.RAW_UNKNOWN : Long.toString(value), arithmetic.quoted());
       } else if (part instanceof UnknownPart unknown) {
-        run.recordUnresolved(unknown.description());
+        if (unknown.isSingleWord()) {
+          run.recordUnknownValue(unknown.description());
+        } else {
+          // This includes process substitutions, which run commands.
+          run.recordUnresolved(unknown.description());
+        }
         fields.appendExpandedValue(ShellText.RAW_UNKNOWN, unknown.isSingleWord());
       }
     }
@@ -102,7 +107,7 @@ final class WordExpander {
     try {
       return Arithmetic.evaluate(text, name -> run.variable(name).value());
     } catch (ArithmeticException e) {
-      run.recordUnresolved("the arithmetic " + ShellText.ofRaw(text));
+      run.recordUnknownValue("the arithmetic " + ShellText.ofRaw(text));
       run.markVariablesUnknown(Arithmetic.assignedVariableNames(text));
       return null;
     }

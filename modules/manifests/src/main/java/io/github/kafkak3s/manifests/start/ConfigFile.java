@@ -49,12 +49,14 @@ public record ConfigFile(
       return map;
     }
 
-    /** Returns the effective entries that no unknown line follows. */
+    /** Returns the effective entries that no later line may override. */
     public Collection<Entry> certainEntries() {
       Map<String, Entry> certain = new LinkedHashMap<>();
       for (Entry entry : entries) {
-        if (entry.name().contains(UNKNOWN_PART)) {
-          certain.clear();
+        if (!entry.hasKnownName()) {
+          certain.keySet().removeIf(name -> name.startsWith(entry.knownStartOfName()));
+        } else if (entry.isOptional()) {
+          certain.remove(entry.name());
         } else {
           certain.put(entry.name(), entry);
         }
@@ -65,7 +67,7 @@ public record ConfigFile(
     /** Returns whether the file may contain properties that cannot be determined. */
     public boolean mayHaveUnknownProperties() {
       for (Entry entry : entries) {
-        if (entry.name().contains(UNKNOWN_PART)) {
+        if (!entry.hasKnownName()) {
           return true;
         }
       }
@@ -74,11 +76,25 @@ public record ConfigFile(
 
     public static Properties of(LocatedText text) {
       List<Entry> entries = new ArrayList<>();
-      for (PropertiesText.Entry entry :
-          PropertiesText.parse(text.text().renderWithPlaceholder(UNKNOWN_PART)).entries()) {
-        entries.add(new Entry(entry.key(), entry.value(), text.locationOfLine(entry.line())));
+      for (PropertiesText.Entry entry : parse(text)) {
+        List<LocatedText> candidates = text.candidatesOfLine(entry.line());
+        if (candidates.isEmpty() || !entry.key().contains(UNKNOWN_PART)) {
+          entries.add(
+              new Entry(entry.key(), entry.value(), text.locationOfLine(entry.line()), false));
+          continue;
+        }
+        for (LocatedText candidate : candidates) {
+          for (PropertiesText.Entry optional : parse(candidate)) {
+            entries.add(new Entry(optional.key(), UNKNOWN_PART, candidate.location(), true));
+          }
+        }
       }
       return new Properties(List.copyOf(entries));
+    }
+
+    private static List<PropertiesText.Entry> parse(LocatedText text) {
+      return PropertiesText.parse(text.text().renderWithPlaceholder(UNKNOWN_PART))
+          .entries();
     }
   }
 
@@ -88,8 +104,18 @@ public record ConfigFile(
    * @param name the property name
    * @param value the value as written, with placeholders
    * @param location the location of the entry's line
+   * @param isOptional whether it is unknown if a script writes the line; the value is then unknown
    */
-  public record Entry(String name, String value, SourceLocation location) {}
+  public record Entry(String name, String value, SourceLocation location, boolean isOptional) {
+    public boolean hasKnownName() {
+      return !name.contains(UNKNOWN_PART);
+    }
+
+    /** Returns the name up to its first unknown part. */
+    public String knownStartOfName() {
+      return hasKnownName() ? name : name.substring(0, name.indexOf(UNKNOWN_PART));
+    }
+  }
 
   /**
    * Returns an ID for the ConfigMap or Secret key that this file comes from. The ID is the same in

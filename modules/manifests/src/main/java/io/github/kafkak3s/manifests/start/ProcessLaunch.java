@@ -115,4 +115,12 @@ public record ProcessLaunch(
   public boolean isFullyAnalyzed() {
     return kind != Kind.UNKNOWN && unresolved.isEmpty();
   }
+
+  /** Returns whether code that could not be analyzed may have changed any file. */
+  public boolean mayChangeUnknownFiles() {
+    long gapsInScripts = runs.stream().mapToLong(run -> run.unresolved().size()).sum();
+    return kind == Kind.UNKNOWN
+        || unresolved.size() > gapsInScripts
+        || runs.stream().anyMatch(ScriptRun::mayChangeOtherFiles);
+  }
 }

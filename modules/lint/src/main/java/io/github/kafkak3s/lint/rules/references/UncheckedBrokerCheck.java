@@ -130,7 +130,7 @@ final class UncheckedBrokerCheck {
         .filter(each -> !each.isDedicatedController())
         .count();
     List<String> unknown = REPLICATION_FACTORS.stream()
-        .filter(factor -> node.declaredConfig().findOrDefault(factor).isEmpty())
+        .filter(factor -> node.declaredConfig().value(factor).isEmpty())
         .toList();
     if (brokers < 2 || node.isDedicatedController() || unknown.isEmpty()) {
       return;
