@@ -3,7 +3,7 @@
 # next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests have no namespace, so the cluster's name is used as the namespace.
+# The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 metadata: {name: kafka}
 spec:
   # The image apache/kafka:3.8.0 was replaced, because its release is not supported. The nearest
@@ -45,6 +45,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 #> Clients must change:
 #>   - The new cluster has no Service for kafka-svc:9092. Point clients to kafka-bootstrap:9092.
 #> Risks that remain:

@@ -17,7 +17,7 @@ spec:
     create: false
   # The manifests run Kafka with ZooKeeper. The new cluster uses KRaft, so its brokers are also
   # controllers (KK3019).
-  # The number of known KRaft controllers was 0 and is now 1.
+  # The number of known KRaft controllers was unknown and is now 1.
   # The storage of the brokers was ephemeral or unknown and is now 10Gi.
   # The StorageClass of the brokers was not in use or unknown and is now local-path.
   # The CPU request of the brokers was not set and is now 500m.
@@ -47,6 +47,8 @@ spec:
     log.retention.bytes: -1
     # Left out: zookeeper.connect: zookeeper:2181 (KK3010: zookeeper.connect is for clusters with
     # ZooKeeper and has no effect in a KRaft cluster)
+    # default.replication.factor was unknown and is now 1.
+    # min.insync.replicas was unknown and is now 1.
   topics:
     invoices: {partitions: 4, config: {retention.ms: 86400000}}
     placed: {partitions: 6, replicationFactor: 1}
@@ -64,25 +66,32 @@ spec:
 #>   - Could not evaluate how the image wurstmeister/kafka starts Kafka (created-topics/deployment.yaml:11:16, KK1015). Compare it with kafka.yaml manually.
 #>   - Topics with a count in KAFKA_CREATE_TOPICS that is not a number: audit.
 #> Clients must change:
+#>   - Topics whose partitions was unknown and is now 1: audit.
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
-#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
-#>   - connections.max.reauth.ms was 0 and is now 600000.
+#>   - Topics whose replicationFactor was unknown and is now 1: invoices.
+#>   - auto.create.topics.enable was unknown and is now true.
+#>   - connection.failed.authentication.delay.ms was unknown and is now 1000.
+#>   - connections.max.reauth.ms was unknown and is now 600000.
 #>   - create.topics was set and is now unset.
-#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
-#>   - listener.name.client_tls.max.connections was unset and is now 3000.
-#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
-#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 53477376.
-#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - log.segment.bytes was 1073741824 and is now 134217728.
-#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
-#>   - max.connections.per.ip was 2147483647 and is now 900.
-#>   - offsets.topic.replication.factor was 3 and is now 1.
-#>   - transaction.state.log.min.isr was 2 and is now 1.
-#>   - transaction.state.log.replication.factor was 3 and is now 1.
+#>   - default.replication.factor was unknown and is now 1.
+#>   - initial.broker.registration.timeout.ms was unknown and is now 600000.
+#>   - listener.name.client_tls.max.connections was unknown and is now 3000.
+#>   - log.cleaner.dedupe.buffer.size was unknown and is now 33554432.
+#>   - log.cleaner.io.max.bytes.per.second was unknown and is now 53477376.
+#>   - log.flush.interval.messages was unknown and is now 1.
+#>   - log.retention.bytes was unknown and is now -1.
+#>   - log.segment.bytes was unknown and is now 134217728.
+#>   - log.segment.delete.delay.ms was unknown and is now 10000.
+#>   - max.connections.per.ip was unknown and is now 900.
+#>   - min.insync.replicas was unknown and is now 1.
+#>   - num.partitions was unknown and is now 1.
+#>   - offsets.topic.replication.factor was unknown and is now 1.
+#>   - transaction.state.log.min.isr was unknown and is now 1.
+#>   - transaction.state.log.replication.factor was unknown and is now 1.
 #>   - zookeeper.connect was zookeeper:2181 and is now unset (KK3010).
 #>   - The Kafka version was unknown and is now 3.9.2.
-#>   - The number of known KRaft controllers was 0 and is now 1.
+#>   - The number of known KRaft controllers was unknown and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 10Gi.
 #>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
 #>   - The CPU request of the brokers was not set and is now 500m.

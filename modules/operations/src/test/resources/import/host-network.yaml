@@ -3,7 +3,7 @@
 # the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests have no namespace, so the cluster's name is used as the namespace.
+# The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 metadata: {name: broker}
 spec:
   # The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw
@@ -43,6 +43,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 #> Clients must change:
 #>   - The listener PLAINTEXT was external (port 9092, PLAINTEXT) and is now internal (port 9092, PLAINTEXT).
 #> Risks that remain:

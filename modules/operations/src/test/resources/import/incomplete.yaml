@@ -10,7 +10,7 @@ spec:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
-  # The number of known KRaft controllers was 0 and is now 1.
+  # The number of known KRaft controllers was unknown and is now 1.
   # The storage of the brokers was ephemeral or unknown and is now 20Gi.
   # The StorageClass of the brokers was not in use or unknown and is now local-path.
   # The CPU request of the brokers was not set and is now 500m.
@@ -46,6 +46,8 @@ spec:
     log.retention.bytes: -1
     # Left out: num.io.threads (from a Secret)
     # Left out: background.threads (its value is computed when the pod starts)
+    # default.replication.factor was unknown and is now 1.
+    # min.insync.replicas was unknown and is now 1.
 # This file replaces these objects: StatefulSet events.
 # Fields that were not imported from StatefulSet events: containers[exporter], volumes[keys],
 # volumes[events-claim0].
@@ -64,25 +66,29 @@ spec:
 #> Clients must change:
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
+#>   - auto.create.topics.enable was unknown and is now true.
 #>   - background.threads was unknown and is now 10.
-#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
-#>   - connections.max.reauth.ms was 0 and is now 600000.
-#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
-#>   - listener.name.client_tls.max.connections was unset and is now 3000.
-#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
-#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 106954752.
-#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - log.segment.bytes was 1073741824 and is now 134217728.
-#>   - log.segment.delete.delay.ms was 60000 and is now 10000.
-#>   - max.connections.per.ip was 2147483647 and is now 900.
+#>   - connection.failed.authentication.delay.ms was unknown and is now 1000.
+#>   - connections.max.reauth.ms was unknown and is now 600000.
+#>   - default.replication.factor was unknown and is now 1.
+#>   - initial.broker.registration.timeout.ms was unknown and is now 600000.
+#>   - listener.name.client_tls.max.connections was unknown and is now 3000.
+#>   - log.cleaner.dedupe.buffer.size was unknown and is now 33554432.
+#>   - log.cleaner.io.max.bytes.per.second was unknown and is now 106954752.
+#>   - log.flush.interval.messages was unknown and is now 1.
+#>   - log.retention.bytes was unknown and is now -1.
+#>   - log.segment.bytes was unknown and is now 134217728.
+#>   - log.segment.delete.delay.ms was unknown and is now 10000.
+#>   - max.connections.per.ip was unknown and is now 900.
 #>   - message.max.bytes was unknown and is now 1048588.
+#>   - min.insync.replicas was unknown and is now 1.
 #>   - num.io.threads was unknown and is now 8.
-#>   - offsets.topic.replication.factor was 3 and is now 1.
-#>   - share.coordinator.state.topic.min.isr was 2 and is now 1.
-#>   - share.coordinator.state.topic.replication.factor was 3 and is now 1.
-#>   - transaction.state.log.min.isr was 2 and is now 1.
-#>   - transaction.state.log.replication.factor was 3 and is now 1.
-#>   - The number of known KRaft controllers was 0 and is now 1.
+#>   - offsets.topic.replication.factor was unknown and is now 1.
+#>   - share.coordinator.state.topic.min.isr was unknown and is now 1.
+#>   - share.coordinator.state.topic.replication.factor was unknown and is now 1.
+#>   - transaction.state.log.min.isr was unknown and is now 1.
+#>   - transaction.state.log.replication.factor was unknown and is now 1.
+#>   - The number of known KRaft controllers was unknown and is now 1.
 #>   - The storage of the brokers was ephemeral or unknown and is now 20Gi.
 #>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
 #>   - The CPU request of the brokers was not set and is now 500m.

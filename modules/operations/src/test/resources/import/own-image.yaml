@@ -19,7 +19,7 @@ spec:
     # The bundle has no Namespace, because its Pod Security level could reject the pods that already
     # run there. For a new namespace, set namespace.create: true.
     create: false
-  # The number of known KRaft controllers was 0 and is now 3.
+  # The number of known KRaft controllers was unknown and is now 3.
   # The CPU request of the brokers was not set and is now 500m.
   # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
@@ -48,8 +48,8 @@ spec:
     # This is Kafka's default: no size limit. If you remove it, the plugin derives a limit from the
     # disk size, and Kafka deletes the oldest records beyond that limit.
     log.retention.bytes: -1
-    # default.replication.factor was 1 and is now 3.
-    # min.insync.replicas was 1 and is now 2.
+    # default.replication.factor was unknown and is now 3.
+    # min.insync.replicas was unknown and is now 2.
   guarantees: {writes: {nodeFailures: 1}, durability: {nodeFailures: 1}}
   # The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to
   # kafka-bootstrap:9095.
@@ -71,20 +71,26 @@ spec:
 #>   - The new cluster has no Service for kafka-svc:9092, kafka-svc:9093. Point clients to kafka-bootstrap:9095.
 #>   - The TLS keys were not imported. Run mvn kafka-k3s:secrets to create this Secret.
 #> Other differences:
-#>   - connection.failed.authentication.delay.ms was 100 and is now 1000.
-#>   - connections.max.reauth.ms was 0 and is now 600000.
-#>   - default.replication.factor was 1 and is now 3.
-#>   - initial.broker.registration.timeout.ms was 60000 and is now 600000.
-#>   - listener.name.client_tls.max.connections was unset and is now 3000.
-#>   - log.cleaner.dedupe.buffer.size was 134217728 and is now 33554432.
-#>   - log.cleaner.io.max.bytes.per.second was unlimited and is now 33554432.
-#>   - log.flush.interval.messages was 9223372036854775807 and is now 1.
-#>   - log.segment.bytes was 1073741824 and is now 134217728.
-#>   - log.segment.delete.delay.ms was 60000 and is now 7000.
-#>   - max.connections.per.ip was 2147483647 and is now 900.
-#>   - min.insync.replicas was 1 and is now 2.
+#>   - auto.create.topics.enable was unknown and is now true.
+#>   - connection.failed.authentication.delay.ms was unknown and is now 1000.
+#>   - connections.max.reauth.ms was unknown and is now 600000.
+#>   - default.replication.factor was unknown and is now 3.
+#>   - initial.broker.registration.timeout.ms was unknown and is now 600000.
+#>   - listener.name.client_tls.max.connections was unknown and is now 3000.
+#>   - log.cleaner.dedupe.buffer.size was unknown and is now 33554432.
+#>   - log.cleaner.io.max.bytes.per.second was unknown and is now 33554432.
+#>   - log.flush.interval.messages was unknown and is now 1.
+#>   - log.retention.bytes was unknown and is now -1.
+#>   - log.segment.bytes was unknown and is now 134217728.
+#>   - log.segment.delete.delay.ms was unknown and is now 7000.
+#>   - max.connections.per.ip was unknown and is now 900.
+#>   - min.insync.replicas was unknown and is now 2.
+#>   - num.partitions was unknown and is now 1.
+#>   - offsets.topic.replication.factor was unknown and is now 3.
+#>   - transaction.state.log.min.isr was unknown and is now 2.
+#>   - transaction.state.log.replication.factor was unknown and is now 3.
 #>   - The Kafka version was unknown and is now 3.9.2.
-#>   - The number of known KRaft controllers was 0 and is now 3.
+#>   - The number of known KRaft controllers was unknown and is now 3.
 #>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.

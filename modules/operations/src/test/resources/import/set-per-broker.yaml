@@ -3,7 +3,7 @@
 # to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests have no namespace, so the cluster's name is used as the namespace.
+# The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 metadata: {name: kafka}
 spec:
   # The cluster gets a new id, because two clusters must not share the id J9eHEoTXSYmLaWxYRi3wNA
@@ -47,6 +47,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 #> Clients must change:
 #>   - The new cluster has no Service for kafka1:9092, kafka2:9092, kafka3:9092. Point clients to kafka-bootstrap:9092.
 #> Risks that remain:

@@ -3,7 +3,7 @@
 # next to the old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests have no namespace, so the cluster's name is used as the namespace.
+# The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 metadata: {name: my-cluster}
 spec:
   # Kafka 3.7.0 is not supported, so this is the nearest supported release (KK0005).
@@ -44,6 +44,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 #> Clients must change:
 #>   - The new cluster has no Service for my-cluster-kafka-bootstrap:9092. Point clients to my-cluster-bootstrap:9092.
 #> Risks that remain:

@@ -3,7 +3,7 @@
 # old cluster, give it another name or namespace.
 apiVersion: kafka-k3s/v1
 kind: KafkaCluster
-# The manifests have no namespace, so the cluster's name is used as the namespace.
+# The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 metadata: {name: kafka}
 spec:
   # The image confluentinc/cp-kafka:7.3.2 was replaced, because its release is not supported. The
@@ -54,6 +54,8 @@ spec:
 
 #> Records at risk:
 #>   - The new cluster starts with empty disks. To copy the records, see docs/migrating.md.
+#> Not compared:
+#>   - The manifests have no namespace, so the cluster's name is used. Check metadata.namespace.
 #> Clients must change:
 #>   - The new cluster has no Service for kafka-hs:9093. Point clients to kafka-bootstrap:9093.
 #> Risks that remain:

@@ -104,12 +104,25 @@ public final class KafkaNodeConfig {
         Optional.empty());
   }
 
+  /** Returns a copy with a property that an operator derives from the given field. */
+  public KafkaNodeConfig withDerivedProperty(String name, String value, SourceLocation field) {
+    Map<String, NodeProperty> properties = new LinkedHashMap<>(facts);
+    properties.put(name, NodeProperty.ofDefault(name, value, field, PropertyOrigin.FILE));
+    return new KafkaNodeConfig(
+        properties, overridable, catalogue, unknownPrefixes, locationOfAbsent, spaceGuard);
+  }
+
   /**
    * Returns whether every config source could be read. If not, unlisted properties may still be
    * set.
    */
   public boolean isComplete() {
     return unknownPrefixes.isEmpty();
+  }
+
+  /** Returns the prefixes of the properties that a source that could not be read may set. */
+  public Set<String> unknownPrefixes() {
+    return unknownPrefixes;
   }
 
   private boolean mayBeSetByUnknownSource(String name) {

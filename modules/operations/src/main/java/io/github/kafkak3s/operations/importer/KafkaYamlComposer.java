@@ -28,7 +28,7 @@ final class KafkaYamlComposer {
   static final String RETENTION_BYTES = "log.retention.bytes";
   static final List<String> AGENT = List.of(SPEC, "agent");
   static final List<String> CREATE_NAMESPACE = List.of(SPEC, "namespace", "create");
-  private static final List<String> METADATA = List.of("metadata");
+
   private static final Set<String> SECURITY_FIELDS =
       Set.of("tls", "authentication", "networkPolicy");
   static final String POOLS = "nodePools";
@@ -66,11 +66,6 @@ final class KafkaYamlComposer {
     draft.put(KafkaFileReader.KIND, "kind");
     draft.put(cluster.name(), "metadata", "name");
     draft.put(cluster.namespace(), "metadata", "namespace");
-    if (cluster.namespace().isEmpty()) {
-      draft.addComment(
-          "The manifests have no namespace, so the cluster's name is used as the namespace.",
-          METADATA);
-    }
     putMatchingFields(name -> !SECURITY_FIELDS.contains(name));
     draft.put(false, CREATE_NAMESPACE);
     if (cluster.canReuseDisks()) {

@@ -7,6 +7,7 @@ import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.manifests.LintContext;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
@@ -124,6 +125,14 @@ public final class SourceTree {
             Harm.NOT_COMPARED,
             WorkloadClusters.describeUnresolvedConstruct(gap),
             Note.END_OF_FILE));
+    for (GitOpsDeployer deployer : imported.deployers()) {
+      deployer
+          .changes()
+          .forEach(change -> notes.reportItem(
+              Harm.NOT_COMPARED,
+              "Changes that Flux or Argo CD makes, which were not imported",
+              change.name() + " of " + deployer.object().displayName()));
+    }
     return notes.toList();
   }
 }

@@ -84,8 +84,12 @@ final class StrimziClusters {
     StrimziListeners read = new StrimziListeners(source, nodes, notes);
     List<ImportedListener> listeners = SecurityFields.addSecurityFields(
         read.read(spec), access.isOpen(), read.readOAuthFields(spec), kafka.name(), fields, notes);
-    String namespace = cluster.namespace().isEmpty() ? kafka.name() : cluster.namespace();
-    listeners = NetworkRestrictions.of(cluster).apply(listeners, namespace, fields, notes);
+    String namespace = DeployedNamespace.of(set, cluster.namespace(), notes);
+    if (namespace.isEmpty()) {
+      DeployedNamespace.reportUnknown(notes);
+    }
+    listeners = NetworkRestrictions.of(cluster)
+        .apply(listeners, namespace.isEmpty() ? kafka.name() : namespace, fields, notes);
     Map<String, Map<String, Object>> users = Map.of();
     if (fields.get("authentication") instanceof String authentication) {
       users = UserFields.of(access);
@@ -104,7 +108,7 @@ final class StrimziClusters {
 
     return new ImportedCluster(
             kafka.name(),
-            cluster.namespace(),
+            namespace,
             kafka.location().toString(),
             fields,
             nodes,

@@ -93,8 +93,9 @@ final class WorkloadClusters {
   }
 
   private String namespace() {
-    if (!cluster.namespace().isEmpty()) {
-      return cluster.namespace();
+    String deployed = DeployedNamespace.of(bundle.set(), cluster.namespace(), notes);
+    if (!deployed.isEmpty()) {
+      return deployed;
     }
     Optional<String> written =
         new NamespaceInference(bundle.set().texts().values()).namespaceInHostNames();
@@ -102,6 +103,8 @@ final class WorkloadClusters {
       notes.explain(
           "The manifests have no namespace, so this namespace was taken from their host names.",
           List.of("metadata"));
+    } else {
+      DeployedNamespace.reportUnknown(notes);
     }
     return written.orElse("");
   }

@@ -48,7 +48,7 @@ final class NodeComparison {
     comparison.addIfChanged(
         Harm.OTHER,
         "The number of known KRaft controllers",
-        countControllers(before),
+        hasUnknownRoles(before) ? Settings.UNKNOWN : countControllers(before),
         countControllers(after));
     comparison.addIfQuorumIsEven(countControllers(after));
     comparison.compareNodes("brokers", before.brokers(), after.brokers());
@@ -65,6 +65,13 @@ final class NodeComparison {
           "The quorum has %s controllers, which tolerate no more failures than %s (KK2106)"
               .formatted(controllers, controllers - 1)));
     }
+  }
+
+  private static boolean hasUnknownRoles(ClusterFacts cluster) {
+    return countControllers(cluster) == 0
+        && cluster.nodes().stream()
+            .anyMatch(
+                node -> node.settings().effectiveValue("process.roles").equals(Settings.UNKNOWN));
   }
 
   private static long countControllers(ClusterFacts cluster) {

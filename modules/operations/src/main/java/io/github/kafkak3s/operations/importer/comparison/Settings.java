@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.start.EnvVariable;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -17,11 +18,14 @@ import java.util.TreeMap;
  *
  * @param values the properties that are set; a value is empty if it is unknown or comes from a
  *     Secret
+ * @param unknownPrefixes the prefixes of the properties that a source that could not be read may
+ *     set
  */
-public record Settings(Map<String, Optional<String>> values, OptionCatalogue catalogue) {
+public record Settings(
+    Map<String, Optional<String>> values, OptionCatalogue catalogue, Set<String> unknownPrefixes) {
   static final String UNSET = "unset";
 
-  private static final String UNKNOWN = "unknown";
+  static final String UNKNOWN = "unknown";
 
   static Settings of(KafkaNodeConfig config) {
     Map<String, Optional<String>> values = new TreeMap<>();
@@ -29,14 +33,20 @@ public record Settings(Map<String, Optional<String>> values, OptionCatalogue cat
       boolean isSecret = property.variable().filter(EnvVariable::isSecret).isPresent();
       values.put(property.name(), isSecret ? Optional.empty() : property.value());
     }
-    return new Settings(values, config.catalogue());
+    return new Settings(values, config.catalogue(), config.unknownPrefixes());
   }
 
-  /** Returns the normalized value of a property, with Kafka's default applied. */
+  /**
+   * Returns the normalized value of a property, with Kafka's default applied if it is known to be
+   * unset.
+   */
   public String effectiveValue(String name) {
     Optional<KafkaOption> option = catalogue.findBrokerProperty(name);
     if (values.containsKey(name)) {
       return values.get(name).map(value -> normalize(option, value)).orElse(UNKNOWN);
+    }
+    if (unknownPrefixes.stream().anyMatch(name::startsWith)) {
+      return UNKNOWN;
     }
     return option
         .flatMap(KafkaOption::defaultValue)
