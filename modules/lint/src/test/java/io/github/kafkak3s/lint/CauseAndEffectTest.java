@@ -149,7 +149,7 @@ class CauseAndEffectTest {
         Bundles.parse(HandWrittenSample.read().texts(), HandWrittenSample.read().context()),
         LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
-    assertEquals("20 errors (12 causes), 25 warnings, 18 infos in 5 files", report.summary());
+    assertEquals("20 errors (12 causes), 23 warnings, 20 infos in 5 files", report.summary());
     assertEquals(
         Map.of(
             "KK1002", "KK1001",
@@ -177,7 +177,7 @@ class CauseAndEffectTest {
     Bundles.lint(
         run, Bundles.parse(texts, HandWrittenSample.read().context()), LintSettings.DEFAULT);
     assertEquals(
-        "19 errors (12 causes), 25 warnings, 18 infos in 5 files; 1 suppressed",
+        "19 errors (12 causes), 23 warnings, 20 infos in 5 files; 1 suppressed",
         run.finish(LintSettings.DEFAULT).summary());
   }
 

@@ -157,6 +157,21 @@ class CertainErrorsTest {
   }
 
   @Test
+  void adviceToAddABrokerWarnsAboutTheStaticQuorum() throws IOException {
+    LintedTree tree = new LintedTree(directory);
+    tree.write(
+        "all.yaml", brokersRunning(SAMPLE, QUORUM, START).replace("replicas: 3", "replicas: 2"));
+
+    assertEquals(
+        List.of(true),
+        tree.lint().findings().stream()
+            .filter(finding -> finding.rule().id().equals("KK3503"))
+            .map(finding -> finding.help().contains("static quorum cannot get more voters"))
+            .distinct()
+            .toList());
+  }
+
+  @Test
   void optionalLineCausesAtMostAWarning() throws IOException {
     String file = completeFile("PLAINTEXT", "offsets.topic.replication.factor=3");
     String zooKeeper = append("zookeeper.connect=zk:2181");

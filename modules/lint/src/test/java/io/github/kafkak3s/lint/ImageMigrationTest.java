@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -95,6 +96,14 @@ class ImageMigrationTest {
     String help = helpOf("KK4013", onBitnami.replace(from, to.replace("NEWLINE", "\n        ")));
 
     assertTrue(help.contains(step), help);
+  }
+
+  @Test
+  void helpDoesNotKeepALogDirectoryThatTheNewImageCannotCreate() {
+    String help = helpOf("KK4013", onBitnami.replace("/bitnami/kafka", "/unused"));
+
+    assertTrue(help.contains("Set KAFKA_LOG_DIRS=/var/lib/kafka/data/logs"), help);
+    assertFalse(help.contains("/bitnami/kafka"), help);
   }
 
   @Test

@@ -50,6 +50,46 @@ class StrimziRulesTest {
         "replicas: %s, roles: [%s], storage: {%s}".formatted(replicas, roles, storage));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {name: a, type: loadbalancer}                                        | ''  | KK8001
+      {name: a, type: internal}, {name: b, type: internal, tls: true}      | ''  | KK8001
+      {name: a, type: ingress, tls: true}                                  | ''  | KK8001
+      {name: a, type: nodeport}, {name: b, type: internal, authentication: {type: tls}} | '' | KK8020
+      {name: a, type: route, tls: true} | authorization: {type: simple, superUsers: [ANONYMOUS]}, | KK8013
+      {name: a, type: route, tls: true} | authorization: {type: simple},     | ''
+      {name: a, type: nodeport, authentication: {type: scram-sha-512}}     | ''  | ''
+      {name: a, type: internal, networkPolicyPeers: [{podSelector: {matchLabels: {app: a}}}]} | '' | ''
+      """)
+  void warnsAboutListenersThatAnonymousClientsCanUse(
+      String listeners, String authorization, String rule) throws IOException {
+    String spec = "kafka: {version: 4.1.1, listeners: [%s], %s config: {%s}}"
+        .formatted(listeners, authorization, SOUND);
+    tree.write("kafka.yaml", resource("Kafka", "shop", spec), POOL);
+
+    assertEquals(
+        rule.isEmpty() ? "" : rule + " WARNING kafka.yaml", tree.findings(ALL_BUT_COVERAGE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'broker, controller', true", "broker, false"})
+  void adviceToAddABrokerWarnsIfTheBrokersAreVoters(String roles, boolean warns)
+      throws IOException {
+    tree.write(
+        "kafka.yaml",
+        kafka(SINGLE),
+        pool("nodes", 2, roles, DISK),
+        pool("more", 1, "controller", DISK));
+
+    String help = tree.lint().findings().stream()
+        .filter(finding -> finding.rule().id().equals("KK3503"))
+        .findFirst()
+        .orElseThrow()
+        .help();
+
+    assertEquals(warns, help.contains("only the broker role"), help);
+  }
+
   private static String topic(String spec) {
     return resource("KafkaTopic", "orders", spec);
   }

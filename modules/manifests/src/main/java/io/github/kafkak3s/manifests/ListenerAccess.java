@@ -4,10 +4,11 @@ import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
-import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
+import io.github.kafkak3s.manifests.strimzi.StrimziListener;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Determines who can reach a listener without credentials, and what those clients may do. The
@@ -72,8 +73,10 @@ public record ListenerAccess(ManifestModel bundle, KafkaNode node, NodeListener 
     if (!listener.acceptsAnonymousClients()) {
       return AnonymousRights.UNKNOWN;
     }
-    KafkaNodeConfig config = node.declaredConfig();
-    AuthorizerSettings authorizer = new AuthorizerSettings(config);
+    return rightsUnder(new AuthorizerSettings(node.declaredConfig()));
+  }
+
+  private static AnonymousRights rightsUnder(AuthorizerSettings authorizer) {
     if (authorizer.isAbsent()) {
       return AnonymousRights.NO_AUTHORIZER;
     }
@@ -86,22 +89,26 @@ public record ListenerAccess(ManifestModel bundle, KafkaNode node, NodeListener 
     if (authorizer.allowsEveryoneWithoutAcl()) {
       return AnonymousRights.RESOURCES_WITHOUT_ACL;
     }
-    return config.isComplete() && authorizer.superUsers().isPresent()
+    return authorizer.options().isComplete() && authorizer.superUsers().isPresent()
         ? AnonymousRights.GRANTED_BY_ACLS
         : AnonymousRights.UNKNOWN;
   }
 
   /** Returns whether anonymous clients have rights that no ACL grants, for the given reason. */
   public boolean hasGap(Gap gap) {
-    return switch (anonymousRights()) {
+    return isGap(gap, anonymousRights(), this::findBypassedListener);
+  }
+
+  private static boolean isGap(Gap gap, AnonymousRights rights, Supplier<Optional<?>> bypassed) {
+    return switch (rights) {
       case NONE, UNKNOWN, GRANTED_BY_ACLS -> false;
-      case NO_AUTHORIZER -> gap == bypassOr(Gap.NO_AUTHORIZER);
-      case SUPER_USER, RESOURCES_WITHOUT_ACL -> gap == bypassOr(Gap.OPEN_AUTHORIZER);
+      case NO_AUTHORIZER -> gap == bypassOr(Gap.NO_AUTHORIZER, bypassed);
+      case SUPER_USER, RESOURCES_WITHOUT_ACL -> gap == bypassOr(Gap.OPEN_AUTHORIZER, bypassed);
     };
   }
 
-  private Gap bypassOr(Gap other) {
-    return findBypassedListener().isPresent() ? Gap.BYPASS : other;
+  private static Gap bypassOr(Gap other, Supplier<Optional<?>> bypassed) {
+    return bypassed.get().isPresent() ? Gap.BYPASS : other;
   }
 
   /**
@@ -119,5 +126,45 @@ public record ListenerAccess(ManifestModel bundle, KafkaNode node, NodeListener 
         .filter(
             other -> other.requiresAuthentication() || listener.isPlaintext() && other.isSecured())
         .findFirst();
+  }
+
+  /** Returns whether no client listener of a cluster has authentication or an authorizer. */
+  public static boolean isOpenToAllClients(ManifestModel bundle, KafkaCluster cluster) {
+    return cluster.nodes().stream()
+            .allMatch(
+                node -> node.declaredConfig().isComplete() && !node.listeners().isEmpty())
+        && of(bundle, cluster).stream()
+            .filter(access -> !access.listener.isController())
+            .allMatch(access -> access.anonymousRights() == AnonymousRights.NO_AUTHORIZER);
+  }
+
+  /** Returns the access to each listener that a Strimzi cluster opens to all pods or addresses. */
+  public static List<OfStrimzi> of(StrimziModel cluster) {
+    return cluster.resources().listeners().stream()
+        .filter(listener -> !listener.restrictsPeers())
+        .map(listener -> new OfStrimzi(cluster, listener))
+        .toList();
+  }
+
+  /** The access to a listener of a Strimzi cluster, whose Kafka nodes are not in the manifests. */
+  public record OfStrimzi(StrimziModel cluster, StrimziListener listener) {
+    public AnonymousRights anonymousRights() {
+      return listener.requiresAuthentication()
+          ? AnonymousRights.NONE
+          : rightsUnder(cluster.authorizer());
+    }
+
+    public boolean hasGap(Gap gap) {
+      return isGap(gap, anonymousRights(), this::findBypassedListener);
+    }
+
+    /** Returns a listener that authenticates its clients, or that alone uses TLS. */
+    public Optional<StrimziListener> findBypassedListener() {
+      boolean isPlaintext = !listener.protocol().isSecured();
+      return cluster.resources().listeners().stream()
+          .filter(other ->
+              other.requiresAuthentication() || isPlaintext && other.protocol().isSecured())
+          .findFirst();
+    }
   }
 }

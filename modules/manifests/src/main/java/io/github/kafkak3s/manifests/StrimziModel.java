@@ -4,7 +4,10 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.core.yaml.YamlMap;
+import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.files.ManifestSet;
+import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
@@ -14,6 +17,7 @@ import io.github.kafkak3s.manifests.strimzi.StrimziPool;
 import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The facts about a Strimzi cluster that lint rules check.
@@ -108,5 +112,30 @@ public record StrimziModel(
   public boolean usesDefaultReplicationFactor() {
     return config.booleanValue("auto.create.topics.enable").orElse(true)
         || topics.stream().anyMatch(topic -> topic.replicationFactor().isEmpty());
+  }
+
+  /** Returns the authorizer settings that the operator writes for {@code authorization}. */
+  public AuthorizerSettings authorizer() {
+    YamlNode spec = resources.spec();
+    if (!(spec.at("authorization") instanceof YamlMap authorization)) {
+      return new AuthorizerSettings(config);
+    }
+    // Only the presence of an authorizer matters, so the type stands in for its class.
+    String type = authorization.textAt("type");
+    String superUsers = authorization.textsAt("superUsers").stream()
+        .map(AuthorizerSettings.USER_PREFIX::concat)
+        .collect(Collectors.joining(";"));
+    return new AuthorizerSettings(config
+        .withDerivedProperty(AuthorizerSettings.CLASS_NAME_PROPERTY, type, authorization.location())
+        .withDerivedProperty(
+            AuthorizerSettings.SUPER_USERS_PROPERTY,
+            superUsers,
+            authorization.keyLocationOf("superUsers")));
+  }
+
+  /** Returns whether every broker is also a controller, which Strimzi cannot add to a quorum. */
+  public boolean areAllBrokersStaticVoters() {
+    List<StrimziPool> brokers = poolsWith(Role.BROKER);
+    return !brokers.isEmpty() && poolsWith(Role.CONTROLLER).containsAll(brokers);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The built-in behaviour of a Kafka container image, as described in {@code images.txt}. There is
@@ -154,6 +155,17 @@ public final class KafkaImage {
   /** Returns whether members of group 0 may write to the image's config and log directories. */
   public boolean isWritableByRootGroup(String tag) {
     return block.valuesOf("writable-by", tag).contains("group-0");
+  }
+
+  /**
+   * Returns whether a user other than root may be able to write to an absolute path, or to create
+   * it, without a volume. Returns true for an unknown image.
+   */
+  public boolean mayBeWritable(String path) {
+    List<String> own = block.valuesOf("writable");
+    return own.isEmpty()
+        || Stream.concat(own.stream(), Stream.of("/tmp", "/var/tmp", "/dev/shm", "/run"))
+            .anyMatch(directory -> (path + "/").startsWith(directory + "/"));
   }
 
   /** Returns the path prefixes of programs that are specific to this image. */

@@ -20,11 +20,30 @@ import java.util.stream.LongStream;
  *
  * @param topics the kinds of topics to change
  * @param brokers the number of brokers that can hold replicas
+ * @param areBrokersVoters whether every broker is also a voter of a quorum that cannot grow
  */
 public record ReplicationRemedy(
-    ReplicationSource source, List<ReplicationProperties> topics, long brokers) {
+    ReplicationSource source,
+    List<ReplicationProperties> topics,
+    long brokers,
+    boolean areBrokersVoters) {
   private static final int SOUND_MIN_ISR = 2;
   private static final int SOUND_FACTOR = SOUND_MIN_ISR + 1;
+  private static final String QUORUM_WARNING =
+      ". Warning: the brokers are also controllers, and a running static quorum cannot get more voters (KK2103). Run each new broker with only the broker role, in a separate StatefulSet or node pool";
+
+  public ReplicationRemedy(
+      ReplicationSource source, List<ReplicationProperties> topics, long brokers) {
+    this(source, topics, brokers, false);
+  }
+
+  /**
+   * Returns the remedy for a cluster whose brokers may all be voters of a static quorum. That makes
+   * no difference for kafka.yaml, because the compiler scales the quorum safely.
+   */
+  public ReplicationRemedy withBrokersAsVoters(boolean areVoters) {
+    return new ReplicationRemedy(source, topics, brokers, areVoters && !source.hasProvisioner());
+  }
 
   /**
    * Returns the remedy for a cluster that may have more brokers than are known. Such a cluster is
@@ -59,24 +78,26 @@ public record ReplicationRemedy(
     return new ReplicationRemedy(
         source,
         topics.stream().filter(each -> minimums.contains(each.minIsrName())).toList(),
-        brokers);
+        brokers,
+        areBrokersVoters);
   }
 
   /** Returns the help text that makes the settings sound. */
   public String help() {
     ReplicationEdit edit = editFor(brokers);
     boolean weakens = edit.describeLostDurability().isPresent();
+    String warning = areBrokersVoters ? QUORUM_WARNING : "";
     if (brokers == 2) {
       ReplicationEdit withThree = editFor(SOUND_FACTOR);
       return "run a third broker"
           + (withThree.isEmpty() ? "" : ". Then " + withThree.describe())
-          + (weakens ? ". To stay with two brokers, " + edit.describe() : "");
+          + (weakens ? ". To stay with two brokers, " + edit.describe() : "") + warning;
     }
     if (!weakens) {
       return edit.describe();
     }
-    return "%s. To avoid lowering a value, run %s brokers"
-        .formatted(edit.describe(), editFor(Long.MAX_VALUE).requiredBrokers());
+    return "%s. To avoid lowering a value, run %s brokers%s"
+        .formatted(edit.describe(), editFor(Long.MAX_VALUE).requiredBrokers(), warning);
   }
 
   /**

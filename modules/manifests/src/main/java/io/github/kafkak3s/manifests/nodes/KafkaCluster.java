@@ -128,6 +128,14 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
         && voters.get().property().name().equals(DynamicQuorum.BOOTSTRAP_SERVERS_PROPERTY);
   }
 
+  /** Returns whether every broker is also a controller of a static quorum. */
+  public boolean areAllBrokersStaticVoters() {
+    return voters.isPresent()
+        && !hasDynamicQuorum()
+        && !brokers().isEmpty()
+        && brokers().stream().allMatch(KafkaNode::isController);
+  }
+
   /** Returns whether the cluster has a single node, as is typical for development. */
   public boolean isSingleNode() {
     return nodes.size() == 1;

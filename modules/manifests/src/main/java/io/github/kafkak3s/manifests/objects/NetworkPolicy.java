@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.objects;
 
+import io.github.kafkak3s.core.yaml.YamlNode;
 import java.util.List;
 
 /**
@@ -30,5 +31,13 @@ public record NetworkPolicy(K8sObject object, Selector selector) {
   public boolean limitsEgress() {
     List<String> types = object.node().textsAt("spec", "policyTypes");
     return types.isEmpty() ? object.node().at("spec", "egress") != null : types.contains("Egress");
+  }
+
+  /** Returns whether the peers of an ingress rule admit every address. */
+  public static boolean admitsAllAddresses(List<YamlNode> peers) {
+    return peers.isEmpty()
+        || peers.stream()
+            .anyMatch(peer -> peer.textAt("ipBlock", "cidr").equals("0.0.0.0/0")
+                && peer.itemsAt("ipBlock", "except").isEmpty());
   }
 }

@@ -31,8 +31,18 @@ public record OpaqueProgram(List<String> words, Function<String, Optional<String
       "/(?:(?:usr/)?s?bin|opt/bitnami|opt/kafka/bin|etc/(?:confluent|kafka)/docker)/");
 
   /** Returns whether a script's first line names an interpreter that is not a shell. */
-  static boolean isInAnotherLanguage(String script) {
+  public static boolean isInAnotherLanguage(String script) {
     return SHEBANG.matcher(script).lookingAt();
+  }
+
+  /** Returns whether a program is the interpreter of a language other than the shell's. */
+  public static boolean isInterpreter(String program) {
+    return INTERPRETER.matcher(ProgramClassifier.baseName(program)).matches();
+  }
+
+  /** Returns whether an interpreter runs the argument after a flag as code, like Python's -c. */
+  public static boolean isInlineCodeCall(String program, String flag) {
+    return isInterpreter(program) && INLINE_CODE_FLAG.matcher(flag).matches();
   }
 
   /** Returns whether the program may change a file, provided that the file is writable. */

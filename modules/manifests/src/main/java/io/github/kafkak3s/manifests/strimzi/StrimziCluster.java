@@ -171,6 +171,10 @@ public record StrimziCluster(K8sObject kafka, List<K8sObject> members) {
         .toList();
   }
 
+  public List<StrimziListener> listeners() {
+    return spec().itemsAt("listeners").stream().map(StrimziListener::new).toList();
+  }
+
   /** Returns the brokers that {@code spec.kafka} defines in a cluster without node pools. */
   public StrimziPool inlinePool() {
     return new StrimziPool(kafka, spec());

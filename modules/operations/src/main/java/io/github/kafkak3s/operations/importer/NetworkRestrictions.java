@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.objects.Ports;
 import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziListener;
 import io.github.kafkak3s.operations.importer.ImportedCluster.ImportedListener;
 import io.github.kafkak3s.operations.importer.comparison.Harm;
 import io.github.kafkak3s.operations.importer.comparison.StrimziFacts;
@@ -43,7 +44,7 @@ final class NetworkRestrictions {
     NetworkRestrictions restrictions = new NetworkRestrictions();
     for (YamlNode listener : cluster.spec().itemsAt("listeners")) {
       int port = StrimziFacts.readListener(listener).port();
-      if (!admitsAll(listener.itemsAt("networkPolicyPeers"))) {
+      if (new StrimziListener(listener).restrictsPeers()) {
         restrictions.peersByPort.put(port, listener.itemsAt("networkPolicyPeers"));
       }
       restrictions.addSourceRanges(port, listener.textsAt("configuration", SOURCE_RANGES));
@@ -62,7 +63,7 @@ final class NetworkRestrictions {
           .filter(rule -> appliesToPort(rule, brokers, listener.port()))
           .map(rule -> rule.itemsAt("from"))
           .toList();
-      if (!policies.isEmpty() && peers.stream().noneMatch(NetworkRestrictions::admitsAll)) {
+      if (!policies.isEmpty() && peers.stream().noneMatch(NetworkPolicy::admitsAllAddresses)) {
         restrictions.peersByPort.put(
             listener.port(), peers.stream().flatMap(List::stream).toList());
       }
@@ -89,13 +90,6 @@ final class NetworkRestrictions {
     if (!ranges.isEmpty() && !ranges.contains(ALL_ADDRESSES)) {
       portsWithSourceRanges.add(port);
     }
-  }
-
-  private static boolean admitsAll(List<YamlNode> peers) {
-    return peers.isEmpty()
-        || peers.stream()
-            .anyMatch(peer -> peer.textAt("ipBlock", "cidr").equals(ALL_ADDRESSES)
-                && peer.itemsAt("ipBlock", "except").isEmpty());
   }
 
   /**

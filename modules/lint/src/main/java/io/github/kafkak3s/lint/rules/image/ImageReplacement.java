@@ -38,12 +38,22 @@ final class ImageReplacement {
     if (node.image() == KafkaImage.BITNAMI) {
       replacement.addBitnamiSteps(
           bundle.clusterOf(node).map(cluster -> cluster.brokers().size()).orElse(1));
-    } else {
+    } else if (!replacement.hasNoDataVolume()) {
       replacement.steps.add(
           "Set KAFKA_LOG_DIRS to the directory that holds the records now, and make its files writable for user "
               + replacement.target.userId());
     }
+    if (replacement.hasNoDataVolume()) {
+      replacement.steps.add(
+          "Set KAFKA_LOG_DIRS=/var/lib/kafka/data/logs, which the new image can create. The present log directory has no volume, so its records are lost with the container");
+    }
     return String.join(". ", replacement.steps);
+  }
+
+  private boolean hasNoDataVolume() {
+    return !node.logDirectories().isEmpty()
+        && node.logDirectories().stream()
+            .allMatch(directory -> directory.kind() == LogDirectory.Kind.CONTAINER);
   }
 
   private void addBitnamiSteps(int brokers) {
@@ -84,9 +94,9 @@ final class ImageReplacement {
   }
 
   /** Kafka's own defaults lose the records, or need three brokers for the internal topics. */
-  private static boolean isNeeded(NodeProperty imageDefault, int brokers) {
+  private boolean isNeeded(NodeProperty imageDefault, int brokers) {
     String name = imageDefault.name();
-    return LogDirectory.isSetBy(name)
+    return LogDirectory.isSetBy(name) && !hasNoDataVolume()
         || brokers < KAFKA_DEFAULT_REPLICAS
             && name.matches(".*\\.(replication\\.factor|min\\.isr)");
   }

@@ -58,11 +58,7 @@ final class ImageUserCheck {
 
   /** Returns whether a path is on the image's file system, and KK4012 does not report it. */
   private static boolean isInImage(KafkaNode node, String path) {
-    return node.container().mountOf(path).isEmpty()
-        && !node.container()
-            .node()
-            .textAt(CONTEXT_FIELD, "readOnlyRootFilesystem")
-            .equals("true");
+    return node.container().mountOf(path).isEmpty() && !ReadOnlyRoot.appliesTo(node);
   }
 
   private static boolean writesGcLogTo(KafkaNode node, String path) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * KK4004: reports a pod in which the entrypoint cannot write the properties file, because of a
- * read-only mount or because the user has no write permission.
+ * KK4004: reports a pod in which the entrypoint cannot write the properties file or create a log
+ * directory, because of a read-only mount or because the user has no write permission.
  */
 public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
@@ -26,6 +26,7 @@ public final class ReadOnlyConfigDir implements TemplateRule {
       }
     }
     ImageUserCheck.check(node, reporter);
+    LogDirectoryPermissionCheck.check(node, reporter);
   }
 
   private static void report(Reporter reporter, KafkaNode node, Mount mount, String path) {

@@ -29,8 +29,7 @@ public final class ReadOnlyRoot implements TemplateRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    boolean isReadOnly =
-        node.container().node().textAt("securityContext", READ_ONLY_ROOT_FIELD).equals("true");
+    boolean isReadOnly = appliesTo(node);
     List<String> paths = isReadOnly ? findUnwritablePaths(node) : List.of();
     if (!paths.isEmpty()) {
       reporter
@@ -50,6 +49,14 @@ public final class ReadOnlyRoot implements TemplateRule {
         && node.container().image().kafkaImageFamily().hasJava()) {
       checkTempDirectory(node, reporter);
     }
+  }
+
+  /** Returns whether Kafka's container has a read-only root filesystem. */
+  static boolean appliesTo(KafkaNode node) {
+    return node.container()
+        .node()
+        .textAt("securityContext", READ_ONLY_ROOT_FIELD)
+        .equals("true");
   }
 
   /**

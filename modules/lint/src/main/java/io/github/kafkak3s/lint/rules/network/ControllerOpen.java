@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.network;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.Reporter;
@@ -31,6 +32,14 @@ public final class ControllerOpen implements TemplateRule {
     List<NetworkPolicy> policies = reporter.bundle().policiesOf(node.workload()).stream()
         .filter(NetworkPolicy::limitsIngress)
         .toList();
+    // KK8001 warns about such a cluster, and closing this port alone would not protect it.
+    boolean isCoveredByOpenListeners = policies.isEmpty()
+        && !reporter.bundle().hasGeneratedKafka()
+        && reporter
+            .bundle()
+            .clusterOf(node)
+            .filter(cluster -> ListenerAccess.isOpenToAllClients(reporter.bundle(), cluster))
+            .isPresent();
     for (NodeListener listener : node.listeners()) {
       int port = listener.bindAddress().port();
       boolean isOpen = policies.isEmpty()
@@ -45,6 +54,7 @@ public final class ControllerOpen implements TemplateRule {
                 findPortLocation(reporter.bundle(), node, port),
                 "every pod of the Kubernetes cluster can connect to the controller port %s of %s"
                     .formatted(port, node.workload().quotedName()))
+            .severity(isCoveredByOpenListeners ? Severity.INFO : Severity.WARNING)
             .consequence(
                 "any pod can change topics, the cluster configuration and the controller quorum")
             .help(help(policies.isEmpty(), node, reporter.bundle()))

@@ -104,6 +104,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
               tooMany, config.locationForMissingProperty(), describeBrokerCount(brokers), reporter)
           .help(new ReplicationRemedy(
                   ReplicationSource.BROKER_CONFIG, ReplicaCounts.propertiesOf(config), brokers)
+              .withBrokersAsVoters(cluster.areAllBrokersStaticVoters())
               .limitedTo(tooMany.keySet())
               .help());
       if (tooMany.values().stream().anyMatch(cluster::isRejectedBecauseOf)) {
@@ -125,6 +126,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
         .orElseThrow();
     return new ReplicationRemedy(
             ReplicaCounts.sourceOf(bundle), ReplicaCounts.propertiesOf(config), brokers)
+        .withBrokersAsVoters(cluster.areAllBrokersStaticVoters())
         .limitedTo(factors)
         .help();
   }

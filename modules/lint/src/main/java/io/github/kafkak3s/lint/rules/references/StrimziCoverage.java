@@ -40,9 +40,9 @@ final class StrimziCoverage {
         .at(
             first,
             first.location(),
-            "lint checks only the replication settings, the quorum size and the storage type of a Strimzi cluster")
+            "lint checks only the replication settings, the quorum size, the storage type and anonymous access of a Strimzi cluster")
         .consequence(
-            "lint does not check listeners, security, scheduling, other Kafka settings, ZooKeeper or Strimzi's other resources")
+            "lint does not check addresses, certificates, ACLs, scheduling, other Kafka settings, ZooKeeper or Strimzi's other resources")
         .help("review these parts yourself");
     reportResourcesWithoutCluster(reporter);
     bundle.strimziClusters().forEach(cluster -> reportUnknownValues(cluster, reporter));

@@ -16,12 +16,14 @@ import java.util.List;
  * @param brokers the number of known brokers in the cluster; 0 if none is known
  * @param isCountKnown whether the cluster has no other brokers
  * @param usesDefaultFactor whether any topic uses {@code default.replication.factor}
+ * @param areBrokersVoters whether every broker is also a controller of a static quorum
  */
 record BrokerSettings(
     KafkaNodeConfig config,
     int brokers,
     boolean isCountKnown,
     boolean usesDefaultFactor,
+    boolean areBrokersVoters,
     ReplicationSource source) {
   static List<BrokerSettings> of(KafkaCluster cluster, ManifestModel bundle) {
     List<KafkaNode> brokers = cluster.brokers();
@@ -32,6 +34,7 @@ record BrokerSettings(
             brokers.size(),
             isCountKnown,
             bundle.usesDefaultReplicationFactor(broker),
+            cluster.areAllBrokersStaticVoters(),
             ReplicaCounts.sourceOf(bundle)))
         .toList();
   }
@@ -42,6 +45,7 @@ record BrokerSettings(
         cluster.count(Role.BROKER),
         cluster.hasAllPools(),
         cluster.usesDefaultReplicationFactor(),
+        cluster.areAllBrokersStaticVoters(),
         ReplicationSource.BROKER_CONFIG);
   }
 
@@ -52,7 +56,8 @@ record BrokerSettings(
 
   /** Returns the remedy for all kinds of topics. */
   ReplicationRemedy remedy() {
-    return ReplicationRemedy.of(source, ReplicaCounts.propertiesOf(config), brokers, isCountKnown);
+    return ReplicationRemedy.of(source, ReplicaCounts.propertiesOf(config), brokers, isCountKnown)
+        .withBrokersAsVoters(areBrokersVoters);
   }
 
   ReplicationRemedy remedyFor(ReplicaCounts counts) {

@@ -25,19 +25,22 @@ import java.util.Optional;
  * facts about its cluster. Rules use this class so that they treat all three alike.
  *
  * @param brokerConfigs the configurations of the brokers; empty if the cluster is unknown
+ * @param areBrokersVoters whether every broker is also a controller of a static quorum
  */
 public record CreatedTopic(
     DeclaredTopic topic,
     ReplicationSource source,
     TopicReplication replication,
-    List<KafkaNodeConfig> brokerConfigs) {
+    List<KafkaNodeConfig> brokerConfigs,
+    boolean areBrokersVoters) {
   /** The known facts about the cluster in which a topic is created. */
   private record Target(
       Optional<ReplicaSettings> defaults,
       int brokers,
       boolean hasAllBrokers,
-      List<KafkaNodeConfig> configs) {
-    static final Target UNKNOWN = new Target(Optional.empty(), 0, false, List.of());
+      List<KafkaNodeConfig> configs,
+      boolean areBrokersVoters) {
+    static final Target UNKNOWN = new Target(Optional.empty(), 0, false, List.of(), false);
 
     static Target of(KafkaCluster cluster) {
       int brokers = cluster.brokers().isEmpty() ? 0 : cluster.maxBrokers().orElse(0);
@@ -45,7 +48,8 @@ public record CreatedTopic(
           commonDefaults(cluster),
           brokers,
           brokers > 0,
-          cluster.brokers().stream().map(KafkaNode::declaredConfig).toList());
+          cluster.brokers().stream().map(KafkaNode::declaredConfig).toList(),
+          cluster.areAllBrokersStaticVoters());
     }
 
     static Target of(StrimziModel cluster) {
@@ -54,7 +58,8 @@ public record CreatedTopic(
           defaultsOf(cluster.config()),
           brokers,
           brokers > 0 && cluster.hasAllPools(),
-          List.of(cluster.config()));
+          List.of(cluster.config()),
+          cluster.areAllBrokersStaticVoters());
     }
 
     CreatedTopic with(DeclaredTopic topic, ReplicationSource source) {
@@ -66,7 +71,8 @@ public record CreatedTopic(
           source,
           new TopicReplication(
               name, topic.replicationFactor(), topic.minIsr(), defaults, brokers, hasAllBrokers),
-          configs);
+          configs,
+          areBrokersVoters);
     }
   }
 
@@ -91,8 +97,12 @@ public record CreatedTopic(
       if (hasOneCluster && call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
         target = Target.UNKNOWN;
       } else if (call.mayOverrideReplicationDefaults()) {
-        target =
-            new Target(Optional.empty(), local.brokers(), local.hasAllBrokers(), local.configs());
+        target = new Target(
+            Optional.empty(),
+            local.brokers(),
+            local.hasAllBrokers(),
+            local.configs(),
+            local.areBrokersVoters());
       }
       topics.add(target.with(call.topic(), ReplicationSource.SCRIPT));
     }
@@ -136,6 +146,6 @@ public record CreatedTopic(
   }
 
   public ReplicationRemedy remedy() {
-    return replication.remedy(source);
+    return replication.remedy(source).withBrokersAsVoters(areBrokersVoters);
   }
 }

@@ -4,6 +4,7 @@ import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ListenerAccess;
+import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -12,6 +13,15 @@ import java.util.Optional;
 
 /** KK8013: reports authorizer settings that give access to unauthenticated clients. */
 public final class OpenAuthorizer implements NodeRule {
+
+  @Override
+  public void check(ManifestModel bundle, Reporter reporter) {
+    NodeRule.super.check(bundle, reporter);
+    bundle
+        .strimziClusters()
+        .forEach(cluster ->
+            StrimziListenerCheck.report(cluster, ListenerAccess.Gap.OPEN_AUTHORIZER, reporter));
+  }
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {

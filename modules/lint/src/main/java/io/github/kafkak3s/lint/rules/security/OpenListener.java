@@ -21,6 +21,10 @@ public final class OpenListener implements LintRule {
         }
       }
     }
+    bundle
+        .strimziClusters()
+        .forEach(
+            cluster -> StrimziListenerCheck.report(cluster, ListenerAccess.Gap.BYPASS, reporter));
   }
 
   private static void checkBypass(ListenerAccess access, Reporter reporter) {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.security;
 
+import io.github.kafkak3s.manifests.shell.OpaqueProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,26 +40,37 @@ final class PasswordFinder {
    */
   record FoundPassword(String value, int line, String text) {}
 
-  /** Returns the passwords in a text, in order of appearance. */
-  static List<FoundPassword> findPasswords(String text) {
+  /**
+   * Returns the passwords in a text, in order of appearance.
+   *
+   * @param key the ConfigMap key or variable that holds the text, or an empty string
+   * @param isInlineCode whether the text is the code argument of an interpreter
+   */
+  static List<FoundPassword> findPasswords(String key, String text, boolean isInlineCode) {
     String lower = text.toLowerCase(Locale.ROOT);
     boolean isJaas = lower.contains(LOGIN_MODULE_KEYWORD);
     List<FoundPassword> found = new ArrayList<>();
     if (!isJaas && !lower.contains(PASSWORD_KEYWORD)) {
       return found;
     }
+    String content = withoutComments(text);
+    ProgramText program =
+        new ProgramText(key, content, isInlineCode || OpaqueProgram.isInAnotherLanguage(text));
     int number = 0;
-    for (String line : withoutComments(text).split("\n", -1)) {
+    int lineStart = 0;
+    for (String line : content.split("\n", -1)) {
       number++;
       Matcher option = KEY_ASSIGNMENT.matcher(line);
       while (option.find()) {
         String name = option.group(1).toLowerCase(Locale.ROOT);
         String value = readValueAt(line, option.end());
         if (!value.isEmpty()
+            && !program.assignsExpression(lineStart + option.end() - 1)
             && (name.endsWith(PASSWORD_KEYWORD) || isJaas && name.startsWith(JAAS_USER_PREFIX))) {
           found.add(new FoundPassword(value, number, line));
         }
       }
+      lineStart += line.length() + 1;
     }
     return found;
   }

@@ -54,7 +54,7 @@ public final class PlaceholderCredential implements LintRule {
   private static boolean holdsPlaceholder(ReadableSecretEntry entry, Reporter reporter) {
     return Placeholder.isPlaceholder(entry.text())
         || Placeholder.isPlaceholder(entry.rawValue())
-        || PasswordFinder.findPasswords(entry.text()).stream()
+        || PasswordFinder.findPasswords("", entry.text(), false).stream()
             .filter(found -> !ReplacedMarkers.isReplaced(found.value(), reporter))
             .anyMatch(found -> Placeholder.isPlaceholder(found.value()));
   }

@@ -7,6 +7,7 @@ import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ExternalAccess;
 import io.github.kafkak3s.manifests.ListenerAccess;
+import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.NodeListener;
@@ -38,8 +39,7 @@ public final class PlaintextEverywhere implements ClusterRule {
         return;
       }
     }
-    if (open.isEmpty()
-        || !cluster.nodes().stream().allMatch(node -> isOpenToAllClients(node, reporter))) {
+    if (open.isEmpty() || !ListenerAccess.isOpenToAllClients(reporter.bundle(), cluster)) {
       return;
     }
     if (reporter.bundle().hasGeneratedKafka()) {
@@ -59,13 +59,9 @@ public final class PlaintextEverywhere implements ClusterRule {
     }
   }
 
-  private static boolean isOpenToAllClients(KafkaNode node, Reporter reporter) {
-    return node.declaredConfig().isComplete()
-        && !node.listeners().isEmpty()
-        && ListenerAccess.of(reporter.bundle(), node).stream()
-            .filter(access -> !access.listener().isController())
-            .allMatch(
-                access -> access.anonymousRights() == ListenerAccess.AnonymousRights.NO_AUTHORIZER);
+  @Override
+  public void checkStrimzi(StrimziModel cluster, Reporter reporter) {
+    StrimziListenerCheck.report(cluster, ListenerAccess.Gap.NO_AUTHORIZER, reporter);
   }
 
   private static Reporter.FindingBuilder report(ListenerAccess access, Reporter reporter) {

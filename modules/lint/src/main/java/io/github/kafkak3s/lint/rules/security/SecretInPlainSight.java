@@ -14,6 +14,7 @@ import io.github.kafkak3s.manifests.objects.ConfigKey;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.shell.OpaqueProgram;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -86,15 +87,14 @@ public final class SecretInPlainSight implements LintRule {
           entry.location(),
           line -> entry.valueLocation());
     }
-    for (YamlScalar word : container.commandLine()) {
-      checkTextForPasswords(
-          reporter,
-          null,
-          "the command line",
-          "",
-          word.text(),
-          word.location(),
-          word::locationOfLine);
+    List<YamlScalar> words = container.commandLine();
+    for (int i = 0; i < words.size(); i++) {
+      YamlScalar word = words.get(i);
+      boolean isInlineCode = i >= 2
+          && OpaqueProgram.isInlineCodeCall(
+              words.get(0).text(), words.get(i - 1).text());
+      reportPasswords(
+          reporter, null, "the command line", "", word.text(), isInlineCode, word::locationOfLine);
     }
   }
 
@@ -128,7 +128,19 @@ public final class SecretInPlainSight implements LintRule {
         return;
       }
     }
-    List<PasswordFinder.FoundPassword> passwords = PasswordFinder.findPasswords(text);
+    reportPasswords(reporter, configMap, locationDescription, name, text, false, lineLocations);
+  }
+
+  private static void reportPasswords(
+      Reporter reporter,
+      K8sObject configMap,
+      String locationDescription,
+      String name,
+      String text,
+      boolean isInlineCode,
+      IntFunction<SourceLocation> lineLocations) {
+    List<PasswordFinder.FoundPassword> passwords =
+        PasswordFinder.findPasswords(name, text, isInlineCode);
     if (passwords.isEmpty()) {
       return;
     }
@@ -163,7 +175,7 @@ public final class SecretInPlainSight implements LintRule {
   private static boolean isPassword(String text) {
     String value = text.strip();
     return !value.isEmpty()
-        && "$/<%{*".indexOf(value.charAt(0)) < 0
+        && "$/<%{*`".indexOf(value.charAt(0)) < 0
         && !value.contains("${")
         && !value.contains("$(")
         && !value.contains("{{")

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.rules.storage;
 
 import static io.github.kafkak3s.core.kafka.DiskDemand.DELETION_WARNING;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.DiskDemand;
@@ -38,11 +39,16 @@ public final class UnboundedRetention implements LintRule {
           options.longValue(RETENTION_BYTES).filter(bytes -> bytes < 0).isPresent();
       boolean isCompacted =
           options.value("log.cleanup.policy").filter("compact"::equals).isPresent();
+      // An import writes -1 to kafka.yaml, so that the new cluster deletes no more than the old
+      // one.
+      boolean isChosenInKafkaYaml =
+          bundle.hasGeneratedKafka() && options.findExplicit(RETENTION_BYTES).isPresent();
       if (node.isBroker() && isUnbounded && !isCompacted) {
         reporter
             .at(
                 options.locationOf(RETENTION_BYTES),
                 "log.retention.bytes is -1, so partitions have no size limit")
+            .severity(isChosenInKafkaYaml ? Severity.INFO : Severity.WARNING)
             .consequence(
                 "a topic that grows faster than expected fills the disk before log.retention.ms deletes old records, and %s. With local-path volumes, the topic fills the whole disk of the Kubernetes node"
                     .formatted(effectOfFullDisk(node)))

@@ -2,11 +2,11 @@ package io.github.kafkak3s.operations.importer.comparison;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.kafka.Role;
-import io.github.kafkak3s.core.kafka.SecurityProtocol;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.manifests.StrimziModel;
 import io.github.kafkak3s.manifests.strimzi.StrimziCluster;
+import io.github.kafkak3s.manifests.strimzi.StrimziListener;
 import io.github.kafkak3s.manifests.strimzi.StrimziPool;
 import io.github.kafkak3s.manifests.strimzi.StrimziTopic;
 import io.github.kafkak3s.operations.importer.comparison.ClusterFacts.ListenerFacts;
@@ -17,11 +17,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads the facts of a Strimzi cluster from the model that {@code lint} checks. */
 public final class StrimziFacts {
-  private static final Set<String> INTERNAL_TYPES = Set.of("internal", "cluster-ip");
 
   private StrimziFacts() {}
 
@@ -65,22 +63,19 @@ public final class StrimziFacts {
 
   /** Reads an entry of {@code spec.kafka.listeners}. The port is -1 if it is not a number. */
   public static ListenerFacts readListener(YamlNode listener) {
-    String authentication = listener.textAt("authentication", "type");
-    boolean requiresCertificate = authentication.equals("tls");
-    List<String> mechanisms = switch (authentication) {
+    StrimziListener read = new StrimziListener(listener);
+    List<String> mechanisms = switch (read.authentication()) {
       case "scram-sha-512" -> List.of("SCRAM-SHA-512");
       case "oauth" -> List.of("OAUTHBEARER");
       default -> List.of();
     };
     return new ListenerFacts(
-        listener.textAt("name"),
+        read.name(),
         Digits.parseOrMinusOne(listener.textAt("port"), 5),
-        SecurityProtocol.of(
-            requiresCertificate || listener.textAt("tls").equals("true"),
-            !authentication.isEmpty() && !requiresCertificate),
+        read.protocol(),
         mechanisms,
-        requiresCertificate,
-        !INTERNAL_TYPES.contains(listener.textAt("type")),
+        read.requiresClientCertificate(),
+        read.isExternal(),
         false);
   }
 }
