@@ -23,6 +23,8 @@ IN_LAB_NETWORK=(nsenter "--net=/run/netns/$LAB_NAME")
 # The file systems of a node: one has the persistent volumes, and the other the emptyDir volumes.
 VOLUMES_MOUNT=/var/lib/rancher/k3s
 KUBELET_MOUNT=/var/lib/kubelet
+# The block device of the volumes is a file in this file system, so freezing it makes the device hang.
+DEVICE_MOUNT=/var/lib/volumes-device
 
 fail() {
   echo "lab: $*" >&2
@@ -94,11 +96,10 @@ running_nodes() {
   done
 }
 
-# Prints the bytes that the loop device of a node's volumes has read. The counter includes the earlier users of the device.
+# Prints the bytes that the loop device of a running node's volumes has read. The counter includes the earlier users of the device.
 bytes_read_by_device() {
-  local device sectors
-  device=$(losetup -n -O NAME -j "$STATE/$1/volumes.img")
-  read -r _ _ sectors _ <"/sys/block/${device##*/}/stat"
+  local sectors
+  read -r _ _ sectors _ <"/sys/dev/block/$(<"$STATE/$1/volumes-device")/stat"
   echo $((sectors * 512))
 }
 
