@@ -30,6 +30,43 @@ tests:
         exp_samples:
           - {labels: '{alertname="KafkaDiskAlmostFull", pod="kafka-0"}', value: 1}
           - {labels: '{alertname="KafkaDiskAlmostFull", pod="kafka-2"}', value: 1}
+  - name: volumes with metrics beside an unrelated disk, a full system disk and a lack of inodes
+    interval: 1m
+    input_series:
+      # The backup disk of attic is full, and its btrfs volume reports no inodes.
+      - *pod0
+      - *host0
+      - *size0
+      - *mode0
+      - {series: 'node_filesystem_avail_bytes{instance="10.0.0.1:9100", fstype="ext4", mountpoint="/"}', values: 90x90}
+      - {series: 'node_filesystem_avail_bytes{instance="10.0.0.1:9100", fstype="ext4", mountpoint="/backup"}', values: 10x90}
+      - {series: 'node_filesystem_size_bytes{instance="10.0.0.1:9100", fstype="ext4", mountpoint="/backup"}', values: 100x90}
+      - {series: 'node_filesystem_readonly{instance="10.0.0.1:9100", fstype="ext4", mountpoint="/backup"}', values: 0x90}
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-0"}', values: 90x90}
+      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-0"}', values: 100x90}
+      - {series: 'kubelet_volume_stats_inodes_used{namespace="kafka", persistentvolumeclaim="data-kafka-0"}', values: 7x90}
+      - {series: 'kubelet_volume_stats_inodes{namespace="kafka", persistentvolumeclaim="data-kafka-0"}', values: 0x90}
+      # The system disk of cellar has space, but few inodes.
+      - {series: 'kube_pod_info{namespace="kafka", pod="kafka-1", node="cellar"}', values: 1x90}
+      - {series: 'node_uname_info{instance="10.0.0.2:9100", nodename="cellar"}', values: 1x90}
+      - {series: 'node_filesystem_avail_bytes{instance="10.0.0.2:9100", fstype="ext4", mountpoint="/"}', values: 90x90}
+      - {series: 'node_filesystem_size_bytes{instance="10.0.0.2:9100", fstype="ext4", mountpoint="/"}', values: 100x90}
+      - {series: 'node_filesystem_files_free{instance="10.0.0.2:9100", fstype="ext4", mountpoint="/"}', values: 5x90}
+      - {series: 'node_filesystem_files{instance="10.0.0.2:9100", fstype="ext4", mountpoint="/"}', values: 100x90}
+      - {series: 'node_filesystem_readonly{instance="10.0.0.2:9100", fstype="ext4", mountpoint="/"}', values: 0x90}
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-1"}', values: 90x90}
+      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-1"}', values: 100x90}
+      # The volume of kafka-2 has space, but few inodes.
+      - {series: 'kubelet_volume_stats_available_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-2"}', values: 90x90}
+      - {series: 'kubelet_volume_stats_capacity_bytes{namespace="kafka", persistentvolumeclaim="data-kafka-2"}', values: 100x90}
+      - {series: 'kubelet_volume_stats_inodes_used{namespace="kafka", persistentvolumeclaim="data-kafka-2"}', values: 95x90}
+      - {series: 'kubelet_volume_stats_inodes{namespace="kafka", persistentvolumeclaim="data-kafka-2"}', values: 100x90}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 80m
+        exp_samples:
+          - {labels: '{alertname="KafkaDiskAlmostFull", pod="kafka-1"}', value: 1}
+          - {labels: '{alertname="KafkaDiskAlmostFull", pod="kafka-2"}', value: 1}
   - name: a growing disk, and pods without metrics
     interval: 1m
     input_series:

@@ -71,7 +71,7 @@ class UnattendedPodsTest {
     String set = scaleUp().get(STATEFUL_SET);
     Files.writeString(
         project.resolve("deploy").resolve(STATEFUL_SET),
-        set.replace("defaults: \"16\"", "defaults: \"15\""));
+        set.replace("defaults: \"17\"", "defaults: \"15\""));
     addSpecFields(project, "reformat: [kafka-0]");
     assertEquals(List.of("KK0021 ERROR"), findings());
 

@@ -129,8 +129,9 @@ public final class Restarter {
       }
     }
     // An update loads the certificates as well.
-    Optional<UpdateStep> renewal =
-        pods.stream().anyMatch(KafkaPod::isOutdated) ? Optional.empty() : renewals.nextStep(pods);
+    Optional<UpdateStep> renewal = pods.stream().anyMatch(KafkaPod::isOutdated)
+        ? Optional.empty()
+        : renewals.nextStep(pods, now);
     if (renewal.isPresent()) {
       hasFinished = false;
       return carryOut(renewal.get());

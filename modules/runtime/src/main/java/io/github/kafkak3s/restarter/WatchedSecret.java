@@ -63,6 +63,19 @@ final class WatchedSecret {
     return pod.statefulSetName().equals(statefulSet);
   }
 
+  /**
+   * Returns whether Kafka starts and rejoins its cluster with this Secret, even if the certificate
+   * is wrong. Kafka only has to parse the certificate of an external listener.
+   */
+  boolean affectsOnlyExternalClients() {
+    try {
+      readChain();
+      return externalHost.isPresent();
+    } catch (IOException | CertificateException e) {
+      return false;
+    }
+  }
+
   boolean exists() {
     return Files.exists(directory.resolve("tls.crt"));
   }

@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +47,8 @@ class CertificateRenewalsTest {
   private ServerSocket listener;
   private volatile SSLContext served;
   private CertificateRenewals renewals;
+  private Instant now = Instant.now();
+  private Instant expiry;
 
   @BeforeEach
   void startListener() throws Exception {
@@ -53,6 +56,7 @@ class CertificateRenewalsTest {
     TlsIdentity first = issue(ca, "CN=kafka", HOST);
     writeSecret(first, ca);
     serve(first);
+    expiry = first.chain().get(0).getNotAfter().toInstant();
     listener = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
     new Thread(this::acceptConnections).start();
     watch("");
@@ -146,6 +150,50 @@ class CertificateRenewalsTest {
     assertEquals(2, log.size(), log::toString);
   }
 
+  @Test
+  void renewsBeforeExpiryAlthoughListenerSecretIsWrong() throws Exception {
+    watchListenerSecret("kafka", issue(ca, "CN=kafka", "shop.example.org").chainPem());
+    writeSecret(issue(ca, "CN=kafka", HOST), ca);
+
+    now = expiry.minus(Duration.ofDays(4));
+    assertRefused(
+        "is not valid for " + HOST + ". Correct it before " + expiry.minus(Duration.ofDays(3)));
+    now = expiry.minus(Duration.ofDays(2));
+    assertEquals("Evicted kafka-1 to load a renewed certificate.", next(READY, "a"));
+  }
+
+  @Test
+  void renewsAtOnceIfOnlyAnotherPoolHasTheWrongSecret() throws Exception {
+    watchListenerSecret("kafka-edge", "");
+    assertRefused("has no certificate");
+
+    writeSecret(issue(ca, "CN=kafka", HOST), ca);
+    assertEquals("Evicted kafka-1 to load a renewed certificate.", next(READY, "a"));
+  }
+
+  @Test
+  void neverRestartsPodThatCouldNotReturn() throws Exception {
+    now = expiry.minus(Duration.ofHours(1));
+    watchListenerSecret("kafka", "");
+    writeSecret(issue(ca, "CN=kafka", HOST), ca);
+    assertRefused("has no certificate");
+
+    watchListenerSecret("kafka", issue(ca, "CN=kafka", HOST).chainPem());
+    writeSecret(issue(ca, "CN=shop", HOST), ca);
+    assertRefused("another subject");
+  }
+
+  /** Watches the Secret of an external listener, followed by the cluster's Secret. */
+  private void watchListenerSecret(String statefulSet, String chain) throws IOException {
+    Path secret = Files.createDirectories(directory.resolve("external"));
+    Files.writeString(secret.resolve("tls.crt"), chain);
+    String port = " " + listener.getLocalPort() + " ";
+    renewals = new CertificateRenewals(
+        WatchedSecret.parseAll(
+            statefulSet + port + secret + " " + HOST + "\nkafka" + port + directory),
+        log::add);
+  }
+
   private void assertRefused(String reason) {
     String message = next(READY, "a");
     assertTrue(message.startsWith("Not restarting Kafka") && message.contains(reason), message);
@@ -169,7 +217,7 @@ class CertificateRenewalsTest {
       ((ObjectNode) pod.path("status")).put("podIP", "127.0.0.1");
       pods.add(new KafkaPod(name, pod, ClusterObjects.statefulSet("kafka", 2), ClusterObjects.NOW));
     }
-    return renewals.nextStep(pods).map(UpdateStep::message).orElse(NOTHING);
+    return renewals.nextStep(pods, now).map(UpdateStep::message).orElse(NOTHING);
   }
 
   private static TlsIdentity issue(CertificateAuthority issuer, String subject, String host)

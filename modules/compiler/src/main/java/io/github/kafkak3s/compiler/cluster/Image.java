@@ -18,6 +18,10 @@ public record Image(
 
   /** Returns the oldest Java release that the image may contain. */
   int javaVersion() {
-    return kind.oldestJavaVersion(ImageRef.parse(reference).tag().orElse("latest"));
+    return kind.oldestJavaVersion(tag());
+  }
+
+  public String tag() {
+    return ImageRef.parse(reference).tag().orElse("latest");
   }
 }

@@ -18,6 +18,7 @@ public final class DowngradeChain implements LegacyOutputHooks {
 
   public DowngradeChain(Cluster cluster) {
     this.cluster = cluster;
+    unless(Feature.FREE_INODES_CHECK, new BeforeAgedClusters(cluster));
     unless(Feature.HOST_NETWORK_CLIENTS, new BeforeHostNetworkClients(cluster));
     unless(Feature.AGGREGATED_CERTIFICATE_ALERT, new BeforeAggregatedCertificateAlert());
     unless(Feature.LIVE_READINESS, new BeforeLiveReadiness(cluster));

@@ -107,7 +107,7 @@ record AgentChanges(IndexedBundle before, IndexedBundle after) {
     if (!isInDefaults(feature, node)) {
       return Agent.State.INACTIVE;
     }
-    if (feature == Feature.PEER_ADDRESSES && StaleDnsAnswers.areUsedBy(node)) {
+    if (feature == Feature.PEER_ADDRESSES && StaleDnsAnswers.keepPeersOf(node)) {
       return Agent.State.ACTIVE;
     }
     // With "agent: false", the format script provides the features that do not need the agent.

@@ -64,7 +64,7 @@ public final class MonitoringRenderer {
    * Returns the spec of a PrometheusRule. Alertmanager identifies an alert only by its labels, and
    * aggregations drop the labels of the metrics, so each rule sets its cluster and namespace.
    */
-  static Map<String, Object> parseAlerts(String template, Cluster cluster) {
+  public static Map<String, Object> parseAlerts(String template, Cluster cluster) {
     String labels = cluster.has(Feature.ALERT_LABELS)
         ? "kafka_cluster: '@cluster@', namespace: '" + cluster.namespace() + "', "
         : "";
@@ -87,13 +87,18 @@ public final class MonitoringRenderer {
     if (!cluster.has(Feature.NODE_DISK_ALERTS)) {
       return "";
     }
+    return fillDiskPlaceholders(readTemplate("node-disk-alerts.yaml"), cluster);
+  }
+
+  /** Replaces the placeholders for the Kafka pods and their PVCs. */
+  public static String fillDiskPlaceholders(String template, Cluster cluster) {
     String pods =
         cluster.nodes().stream().map(ClusterNode::podName).collect(Collectors.joining("|"));
     String templates = cluster.pools().stream()
         .flatMap(pool -> pool.storage().pvcTemplateNames().stream())
         .distinct()
         .collect(Collectors.joining("|"));
-    return readTemplate("node-disk-alerts.yaml")
+    return template
         .replace("@namespace@", cluster.namespace())
         .replace("@pods@", pods)
         .replace("@pvcs@", "(?:%s)-(%s)".formatted(templates, pods))

@@ -150,8 +150,10 @@ public final class PodTemplateRenderer {
     SchedulingRenderer.applyPodFields(pool.spec().podFields(), spec);
     spec.setAdditionalProperty(
         SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
-    if (cluster.keepsStaleDnsAnswers()) {
-      spec.setDnsConfig(quickResolverConfig());
+    Map<String, String> resolverOptions =
+        StaleDnsAnswers.resolverOptions(cluster.image().kind(), cluster.image().tag());
+    if (cluster.keepsStaleDnsAnswers() && !resolverOptions.isEmpty()) {
+      spec.setDnsConfig(renderDnsConfig(resolverOptions));
     }
     spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
     spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
@@ -159,9 +161,9 @@ public final class PodTemplateRenderer {
     return spec;
   }
 
-  private static PodDNSConfig quickResolverConfig() {
+  public static PodDNSConfig renderDnsConfig(Map<String, String> resolverOptions) {
     PodDNSConfig config = new PodDNSConfig();
-    config.setOptions(new TreeMap<>(StaleDnsAnswers.RESOLVER_OPTIONS)
+    config.setOptions(new TreeMap<>(resolverOptions)
         .entrySet().stream()
             .map(option -> new PodDNSConfigOption(option.getKey(), option.getValue()))
             .toList());

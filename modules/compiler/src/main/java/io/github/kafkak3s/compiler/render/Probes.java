@@ -93,7 +93,7 @@ public final class Probes {
 
   static Probe readinessProbe(Cluster cluster, Pool pool) {
     if (cluster.hasLiveReadinessScript()) {
-      return LiveReadinessRenderer.renderProbe();
+      return LiveReadinessRenderer.renderProbe(cluster, pool);
     }
     if (cluster.probesWithKafkaTool(pool)) {
       return InSyncScriptRenderer.renderProbe();

@@ -338,6 +338,7 @@ public final class Transitions {
     }
     new TopicTransitions(before, after, committed, formerDirectory.orElse(directory), breaking)
         .checkChanges();
+    new ReadinessTransitions(before, after, breaking).check();
     new OffsetRetentionChange(before, after, breaking).check();
     new UserTransitions(before, after, breaking).checkChanges();
     new BackupTransitions(before, after, breaking).checkChanges();

@@ -87,6 +87,16 @@ public record OutdatedParts(Cluster cluster) {
       case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES, DISK_LINEAGE -> nodes > 1;
       case CLOCK_AHEAD_GUARD, CLOCK_STEP_RESTART -> nodes > 1;
       case LIVE_READINESS_SCRIPT, STALE_DNS_ANSWERS -> nodes > 1;
+      case LASTING_DNS_ANSWERS -> cluster.keepsStaleDnsAnswers();
+      case FREE_INODES_CHECK -> cluster.has(Feature.FREE_SPACE_CHECK);
+      case BROKER_DISK_READINESS ->
+        cluster.hasLiveReadinessScript() && cluster.controllers().size() < nodes;
+      case VOLUME_DISK_ALERTS ->
+        cluster.has(Feature.NODE_DISK_ALERTS) && needs(Feature.NODE_DISK_ALERTS);
+      case INDEPENDENT_RENEWALS ->
+        cluster.has(Feature.RENEWAL_RESTARTS)
+            && needs(Feature.RENEWAL_RESTARTS)
+            && cluster.hasListenerCertificate();
       case GUARDED_EMPTY_DISKS -> cluster.brokers().size() > 1;
       case READINESS_AGENT -> cluster.has(Feature.IN_SYNC_READINESS);
       case READINESS_AGENT_IN_EVERY_POD -> cluster.brokers().size() < nodes;

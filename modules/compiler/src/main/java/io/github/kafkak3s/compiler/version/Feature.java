@@ -293,6 +293,26 @@ public enum Feature {
       .fixes("No alert fires before a disk is full.")),
   ASSUMED_FORMATION(pods(Level.UNATTENDED_KAFKA)),
 
+  LASTING_DNS_ANSWERS(
+      withoutAgent(Level.AGED_CLUSTERS)
+          .protects(Concern.AVAILABILITY)
+          .effect("With Java 21 or later, Kafka nodes keep their DNS answers for ten years.")
+          .fixes(
+              "After a week without a restart, losing the Kubernetes node that runs CoreDNS can stop all writes.")),
+  FREE_INODES_CHECK(pods(Level.AGED_CLUSTERS)
+      .protects(Concern.RECORDS)
+      .effect("Kafka does not start while a volume is almost out of inodes.")
+      .fixes("From Kafka 4.0, a restart without free inodes can erase records and all topics.")),
+  BROKER_DISK_READINESS(
+      withoutAgent(Level.AGED_CLUSTERS)
+          .protects(Concern.AVAILABILITY)
+          .effect("A broker that is not a controller becomes unready if its disk hangs.")
+          .fixes(
+              "A broker that is not a controller stays ready while its disk hangs, so a drain can stop a second one.")),
+  VOLUME_DISK_ALERTS(withoutAgent(Level.AGED_CLUSTERS)
+      .effect("With metrics.alerts, the disk alerts count inodes, and ignore unrelated disks.")
+      .fixes("The disk alerts ignore inodes, and fire for disks that Kafka does not use.")),
+
   PROVISIONER_DEPLOYMENT(provisioner(ProgramVersion.INIT_CONTAINER)),
   REPLICA_MOVES(
       provisioner(ProgramVersion.FIRST_MOVER).effect("moves replicas when brokers change")),
@@ -377,6 +397,10 @@ public enum Feature {
       .protects(Concern.AVAILABILITY)
       .effect("restarts Kafka pods without the agent after a certificate is renewed")
       .fixes("The old restarter does not restart the Kafka pods after a certificate is renewed.")),
+  INDEPENDENT_RENEWALS(restarter(ProgramVersion.INDEPENDENT_RENEWALS)
+      .protects(Concern.AVAILABILITY)
+      .effect("loads a renewed certificate in time, even if a listener's Secret is wrong")
+      .fixes("One wrong Secret keeps the old restarter from loading any renewed certificate.")),
 
   POLICY_FINALIZER(policy(AdmissionPolicyVersion.SECOND)
       .effect("survives kubectl delete -k")

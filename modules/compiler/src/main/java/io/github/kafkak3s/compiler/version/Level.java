@@ -19,7 +19,8 @@ public enum Level implements Version {
   PARTIAL_FAILURES(13),
   AGENT_HEALTH(14),
   OPTIONAL_AGENT(15),
-  UNATTENDED_KAFKA(16);
+  UNATTENDED_KAFKA(16),
+  AGED_CLUSTERS(17);
 
   private final int number;
 

@@ -46,7 +46,10 @@ public enum ProgramVersion implements Version {
   BATCHED_CHANGES,
 
   /** The provisioner gives existing topics the replicas and zones that kafka.yaml declares. */
-  MATCHED_REPLICAS;
+  MATCHED_REPLICAS,
+
+  /** The restarter loads a renewed certificate in time, even if another Secret is wrong. */
+  INDEPENDENT_RENEWALS;
 
   public static ProgramVersion ofNumber(String number) {
     return values()[Integer.parseInt(number) - 1];

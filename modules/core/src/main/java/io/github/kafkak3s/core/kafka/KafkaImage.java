@@ -223,6 +223,11 @@ public final class KafkaImage {
     return String.join("", block.valuesOf("shell", tag));
   }
 
+  /** Returns whether the tag's C library is musl, as in Alpine, rather than glibc. */
+  public boolean usesMusl(String tag) {
+    return block.valuesOf("libc", tag).contains("musl");
+  }
+
   /** Returns the oldest Java release that the tag may contain, or 0 if it has no Java. */
   public int oldestJavaVersion(String tag) {
     return block.valuesOf("java", tag).stream()

@@ -54,7 +54,7 @@ public record K3sDependencies(Servers servers, PeerAddresses peerAddresses) {
     if (Agent.runsOnAll(cluster.nodes(), AgentPart.PEER_ADDRESSES)) {
       return PeerAddresses.AGENT;
     }
-    return cluster.nodes().stream().allMatch(StaleDnsAnswers::areUsedBy)
+    return cluster.nodes().stream().allMatch(StaleDnsAnswers::keepPeersOf)
         ? PeerAddresses.JVM_CACHE
         : PeerAddresses.NONE;
   }

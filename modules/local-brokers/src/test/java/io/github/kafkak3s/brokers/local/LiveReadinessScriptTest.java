@@ -95,6 +95,16 @@ class LiveReadinessScriptTest {
 
   @ParameterizedTest
   @MethodSource("shells")
+  void onlyBrokerWatchesCheckpointsWithoutRunningTool(Shell shell) throws Exception {
+    Set<Check> checks = Set.of(Check.CLOCK, Check.METADATA, Check.VOLUMES);
+    write("partitions", BEHIND);
+    assertEquals("0", probe(shell, checks, STORE_METADATA + WRITE_CHECKPOINT));
+    assertTrue(
+        probe(shell, checks, STORE_METADATA).startsWith("1 kafka-0 has written no checkpoint"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("shells")
   void controllerWatchesSeparateMetadataDirectory(Shell shell) throws Exception {
     write("kafka-0.properties", "log.dirs=data-1\nmetadata.log.dir=data-0\n");
     Set<Check> checks = Set.of(Check.CLOCK, Check.METADATA);

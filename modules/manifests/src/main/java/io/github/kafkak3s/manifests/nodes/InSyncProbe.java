@@ -68,6 +68,11 @@ public final class InSyncProbe {
         : Readiness.UNKNOWN;
   }
 
+  /** Returns whether the node is ready only while its metadata log grows. */
+  public static boolean watchesMetadataLog(KafkaNode node) {
+    return scriptChecks(node).contains(Check.METADATA);
+  }
+
   private static boolean isLiveCommand(List<String> words) {
     return statusFileOf(words).filter(file -> words.equals(liveCommand(file))).isPresent();
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * It has the file name of {@link InSyncScript}, and also runs in a POSIX shell, because a pod with
  * an older template can get it from the ConfigMap.
  *
- * @param checks the checks to include; {@link Check#VOLUMES} needs all others
+ * @param checks the checks to include; {@link Check#VOLUMES} needs {@link Check#METADATA}
  * @param configDirectory the directory that contains {@code <pod>.properties}
  * @param scratchDirectory a writable directory for the tool's logs
  * @param stateDirectory a writable directory in memory, which a hung disk does not block
@@ -32,23 +32,33 @@ public record LiveReadinessScript(
     String topicsCommand,
     long heapMebibytes) {
 
+  /** The time for which the script waits for a file to change. */
+  public static final int WAIT_SECONDS = 15;
+
+  /** The longest interval between two writes that leaves a safe margin to that time. */
+  public static final long MAX_INTERVAL_MILLIS = 5000;
+
+  /** The controllers' property that sets how often an idle quorum appends a record. */
+  public static final String IDLE_INTERVAL_PROPERTY = "metadata.max.idle.interval.ms";
+
   /** The conditions of readiness. */
   public enum Check {
     /** The clock has not stepped far back since Kafka started. Every script has this check. */
     CLOCK,
     /** The metadata log grows. */
     METADATA,
-    /** None of several volumes hangs. */
+    /** Checkpoints are synced, so no volume hangs. */
     VOLUMES,
     /** All replicas have been in sync since Kafka started, or since it last stopped working. */
     REPLICAS
   }
 
-  private record Section(Check check, String template) {
-    /** Parses the name of a check, followed by lines of the script. */
+  private record Section(List<Check> checks, String template) {
+    /** Parses the names of the checks that need a section, followed by its lines. */
     static Section parse(String text) {
       String[] nameAndLines = text.split("\n", 2);
-      return new Section(Check.valueOf(nameAndLines[0]), nameAndLines[1]);
+      return new Section(
+          Stream.of(nameAndLines[0].split(" ")).map(Check::valueOf).toList(), nameAndLines[1]);
     }
 
     /** Matches any parameter values that are single words or simple command lines. */
@@ -69,10 +79,15 @@ public record LiveReadinessScript(
   private static final Pattern PATTERN = Pattern.compile(
       SECTIONS.stream().map(section -> "(" + section.regex() + ")?").collect(Collectors.joining()));
 
+  /** Returns whether writes with this interval are frequent enough. Zero turns them off. */
+  public static boolean canWaitFor(long intervalMillis) {
+    return intervalMillis > 0 && intervalMillis <= MAX_INTERVAL_MILLIS;
+  }
+
   /** Returns the script with the parameters filled in. */
   public String text() {
     return SECTIONS.stream()
-        .filter(section -> checks.contains(section.check()))
+        .filter(section -> section.checks().stream().anyMatch(checks::contains))
         .map(Section::template)
         .collect(Collectors.joining())
         .replace("@config@", configDirectory)
@@ -92,7 +107,7 @@ public record LiveReadinessScript(
     Set<Check> checks = EnumSet.allOf(Check.class);
     for (int i = 0; i < SECTIONS.size(); i++) {
       if (matcher.group(i + 1) == null) {
-        checks.remove(SECTIONS.get(i).check());
+        SECTIONS.get(i).checks().forEach(checks::remove);
       }
     }
     return checks;

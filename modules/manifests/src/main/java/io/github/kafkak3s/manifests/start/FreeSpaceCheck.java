@@ -9,22 +9,30 @@ import java.util.regex.Pattern;
  * during recovery for corruption. It empties the segment and deletes all later ones, also in the
  * metadata log. Replicas fill together, so they can all lose the same records.
  *
+ * <p>Recovery also creates a file for each partition. The check therefore requires 16,384 free
+ * inodes, or a tenth of all inodes on a file system that is too small for so many partitions.
+ *
  * <p>The check is in the Kafka container's command, because a restart of that container skips the
  * init container. A volume that cannot be measured passes, so that a broker can start without a
  * failed disk.
  */
 public final class FreeSpaceCheck {
-  private static final String FUNCTION =
+  /** The shell functions with which the script starts. */
+  public static final String FUNCTIONS =
       Resources.readText(FreeSpaceCheck.class, "free-space-check.sh");
+
   private static final String EXEC = "exec \"$@\"\n";
-  private static final Pattern SCRIPT = Pattern.compile(
-      Pattern.quote(FUNCTION) + "(?:require_space [\\w/-]+\n)++" + Pattern.quote(EXEC));
+
+  /** Matches comments and function definitions, followed by the calls. */
+  private static final Pattern SCRIPT =
+      Pattern.compile("(?:#.*\n|(?:refuse|require_space)\\(\\) \\{\n(?:  .*\n)++}\n)++"
+          + "(?:require_space [\\w/-]+\n)++" + Pattern.quote(EXEC));
 
   private FreeSpaceCheck() {}
 
   /** Returns a command that checks each volume, and then replaces itself with its arguments. */
   public static List<String> command(List<String> mountPaths) {
-    StringBuilder script = new StringBuilder(FUNCTION);
+    StringBuilder script = new StringBuilder(FUNCTIONS);
     for (String path : mountPaths) {
       script.append("require_space ").append(path).append('\n');
     }

@@ -41,7 +41,7 @@ await_change() {
 metadata=$(option metadata.log.dir)
 await_change "${metadata:-$(option log.dirs | cut -d , -f 1)}"/__cluster_metadata-0/*.log ||
   fail "has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."
-#@ REPLICAS
+#@ REPLICAS VOLUMES
 
 # Kafka opens its port after it has made a directory for each replica.
 files=$(IFS=,; ls $(option log.dirs)) || exit 1

@@ -10,26 +10,43 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the check with a stub for {@code stat}, and with {@code printf} in place of Kafka. */
 @Requires(Requirement.BASH)
 class FreeSpaceCheckTest {
   private static final List<String> COMMAND =
       FreeSpaceCheck.command(List.of("/var/lib/kafka/data-0", "/var/lib/kafka/data-1"));
-  private static final String ENOUGH = "echo '16384 * 4096'";
-  private static final String TOO_LITTLE = "echo '16383 * 4096'";
+  private static final String ENOUGH = disk(16384, "16384", 1_000_000);
+  private static final String TOO_LITTLE = disk(16383, "16384", 1_000_000);
   private static final String FAILED = "return 1";
   private static final String STARTED = "0 started with two words";
 
   @Test
   void startsKafkaWithItsArguments() throws Exception {
-    assertEquals(STARTED, run(ENOUGH, "echo '4294967296 * 4096'"));
+    assertEquals(STARTED, run(ENOUGH, disk(1L << 32, "4294967296", 1L << 33)));
   }
 
   @Test
   void namesTheFullVolume() throws Exception {
     assertEquals(refusal("data-0"), run(TOO_LITTLE, ENOUGH));
-    assertEquals(refusal("data-1"), run(ENOUGH, "echo '0 * 4096'"));
+    assertEquals(refusal("data-1"), run(ENOUGH, disk(0, "16384", 1_000_000)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16383, 1000000", "0, 2000", "199, 2000"})
+  void refusesVolumeWithoutEnoughInodes(String free, long total) throws Exception {
+    assertEquals(
+        refusal("data-1").replace("64 MiB free", "more free inodes"),
+        run(ENOUGH, disk(16384, free, total)));
+  }
+
+  /** Covers a small ext4, btrfs, and CephFS as GNU and BusyBox print it. */
+  @ParameterizedTest
+  @CsvSource({"200, 2000", "0, 0", "-1, 500000", "18446744073709551615, 500000"})
+  void acceptsSmallOrUnlimitedNumberOfInodes(String free, long total) throws Exception {
+    assertEquals(STARTED, run(ENOUGH, disk(16384, free, total)));
   }
 
   @Test
@@ -45,6 +62,12 @@ class FreeSpaceCheckTest {
     assertTrue(FreeSpaceCheck.isScript(script));
     assertFalse(FreeSpaceCheck.isScript(script.replace("exec ", "export A=b; exec ")));
     assertFalse(FreeSpaceCheck.isScript(script.replace("data-1", "data-1; rm -r /var")));
+  }
+
+  /** Returns the body of a stub for {@code stat}, with blocks of 4 KiB. */
+  private static String disk(long freeBlocks, String freeInodes, long totalInodes) {
+    return "case $3 in %d) echo " + freeInodes + " ;; %c) echo " + totalInodes + " ;; *) echo '"
+        + freeBlocks + " * 4096' ;; esac";
   }
 
   private static String refusal(String volume) {

@@ -269,7 +269,7 @@ public record CommittedManifests(ManifestModel bundle) {
   /** Returns whether running Kafka nodes need DNS to reach each other. */
   public boolean replicationNeedsDns() {
     return !Agent.runsOnAll(nodes(), AgentPart.PEER_ADDRESSES)
-        && !nodes().stream().allMatch(StaleDnsAnswers::areUsedBy);
+        && !nodes().stream().allMatch(StaleDnsAnswers::keepPeersOf);
   }
 
   /** Returns whether the restarter restarts the Kafka pods after their certificate is renewed. */
