@@ -85,7 +85,7 @@ record ChecklistFile(String namespace, String clientNamespace, String storageNam
             "log.flush.interval.messages: 1 ",
             "log.flush.interval.messages: " + Long.MAX_VALUE + " ");
       case MANUAL_RECOVERY -> replace(file, "\nspec:\n", "\nspec:\n  automaticRecovery: false\n");
-      case NO_AGENT -> file;
+      case NO_AGENT, AGED -> file;
       case TWO_DISKS -> replace(file, "size: 50Gi\n", "size: 40Gi\n        volumes: 2\n");
       case DEDICATED -> replace(file, "\n    kafka:\n", "\n" + CONTROLLER_POOL.indent(4));
       // The workload creates that topic.

@@ -34,6 +34,11 @@ record ClientPod(FaultSite site, String name, Path directory) {
       """;
 
   void start(Class<?> program, String jvmOption, List<String> arguments) {
+    writeManifest(program, jvmOption, arguments);
+    create();
+  }
+
+  void writeManifest(Class<?> program, String jvmOption, List<String> arguments) {
     site.project()
         .write(
             name + ".yaml",
@@ -45,6 +50,18 @@ record ClientPod(FaultSite site, String name, Path directory) {
                 jvmOption,
                 Path.of("target/test-classes").toAbsolutePath(),
                 directory));
+  }
+
+  void patchManifest(String patch) {
+    String file = name + ".yaml";
+    site.project()
+        .write(
+            file,
+            site.clientNamespace()
+                .kubectl("patch", "--local", "-f", file, "--patch", patch, "-o=yaml"));
+  }
+
+  void create() {
     site.clientNamespace().kubectl("create", "-f", name + ".yaml");
   }
 

@@ -125,6 +125,11 @@ final class FaultInjector {
     recordLimit();
   }
 
+  void limitPauses(Duration pause) {
+    active.fixLimit(pause);
+    recordLimit();
+  }
+
   void waivePromise() {
     active.waivePromise();
     recordLimit();

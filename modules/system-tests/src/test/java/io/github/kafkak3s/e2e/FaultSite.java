@@ -75,6 +75,11 @@ final class FaultSite {
                       Schedule.DIRECTORY.resolveSibling("clusters").resolve(name + ".yaml")));
       project().mvn("generate");
     }
+    if (variants.contains(Variant.AGED)) {
+      String statefulSet = project().read("deploy/kafka/kafka-statefulset.yaml");
+      project().write("kafka.yaml", Aging.scale(project().read("kafka.yaml"), statefulSet));
+      project().mvn("generate");
+    }
     createVolumeDirectories();
     if (hasSecrets()) {
       // The goal creates no backup password once the backup objects have been applied.

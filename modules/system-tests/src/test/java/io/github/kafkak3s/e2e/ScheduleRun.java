@@ -85,7 +85,7 @@ final class ScheduleRun {
     List<KafkaProcess> kafkaNodes = site.kafkaOn(Lab.ALL_NODES);
     long brokers = kafkaNodes.stream().filter(kafka -> kafka.hasRole("broker")).count();
     history.append(new ReplicasDeclared(System.currentTimeMillis(), (int) Math.min(3, brokers)));
-    workload.start();
+    workload.start(!schedule.hasDefaultClients());
     runner.run(Step.parse("await-writes"));
     injector.markRecovered();
     long start = history.read().start();

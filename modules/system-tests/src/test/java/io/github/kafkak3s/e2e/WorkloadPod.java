@@ -15,11 +15,17 @@ import java.util.List;
 record WorkloadPod(FaultSite site, Path directory, String prefix, List<WorkloadTopic> topics) {
   private static final String PINNED_MARK = "pinned-by-test";
 
-  void start() throws IOException {
-    Files.writeString(directory.resolve("client.properties"), readClientProperties());
+  void start(boolean followsRecipe) throws IOException {
+    Files.writeString(
+        directory.resolve("client.properties"),
+        readClientProperties() + (followsRecipe ? ClientRecipe.properties() : ""));
     List<String> arguments = new ArrayList<>(List.of(prefix));
     topics.forEach(topic -> arguments.add(topic.name()));
-    pod().start(Workload.class, "-XX:TieredStopAtLevel=1", arguments);
+    pod().writeManifest(Workload.class, "-XX:TieredStopAtLevel=1", arguments);
+    if (followsRecipe) {
+      pod().patchManifest(ClientRecipe.podPatch("client"));
+    }
+    pod().create();
   }
 
   private String readClientProperties() {

@@ -18,6 +18,8 @@ public enum Action implements Verb {
   ENFORCE_POLICIES(""),
   SNAPSHOT(NODES),
   LET("[a-z]+ ([1-3]|controller|follower|last-leader|leader [a-z]+-[0-9])"),
+  PASS_YEAR(""),
+  LIMIT_PAUSES(DURATION),
   NO_PROMISE(""),
   ALLOW_LOSS(DURATION),
   NO_WRITES(DURATION),

@@ -13,6 +13,7 @@ public enum Fault implements Verb {
   STOP("", Effect.OUTAGE, 2, "node $node stop", "node $node start"),
   POWER_CUT("", Effect.OUTAGE, 2, "power-cut $nodes", "node $node start"),
   HANG("", Effect.OUTAGE, 1, "node $node freeze", "node $node thaw"),
+  HANG_DEVICE("", Effect.OUTAGE, 1, "disk $node hang", "disk $node resume"),
   ISOLATE("", Effect.OUTAGE, 0, "node $node disconnect", "node $node connect"),
   EMPTY_DISK("", Effect.NONE, 0, "node $node empty-volumes", ""),
   OLD_DISK("", Effect.NONE, 0, "node $node restore-volumes old", ""),

@@ -46,6 +46,9 @@ final class RandomSchedule {
   private void addSteps() {
     seed.variants().forEach(variant -> lines.add("variant " + variant.keyword()));
     lines.add(hasOneServer ? "servers 1" : "servers 3");
+    if (has(Variant.AGED)) {
+      lines.add("pass-year");
+    }
     for (int incident = 1; incident <= seed.incidents(); incident++) {
       lines.add("");
       maybeCommit();
@@ -93,7 +96,9 @@ final class RandomSchedule {
     if (!resumesWrites) {
       lines.add("no-promise");
     }
-    lines.add(fault.keyword() + " " + node);
+    boolean hangsDevice =
+        fault == Fault.HANG && seed.number() >= Seed.FIRST_AGED_SEED && random.nextBoolean();
+    lines.add((hangsDevice ? Fault.HANG_DEVICE : fault).keyword() + " " + node);
     if (fault == Fault.POWER_CUT && random.nextBoolean() && !has(Variant.NO_AGENT)) {
       lines.add("empty-disk " + node);
     }

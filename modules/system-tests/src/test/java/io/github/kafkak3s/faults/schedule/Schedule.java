@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  *
  * @param cluster the name of the cluster to deploy
  * @param variants the differences of that cluster from the checklist
+ * @param hasDefaultClients whether the workload ignores the manual's recipe for clients
  * @param expected the violations that a known bug causes
  */
 public record Schedule(
@@ -28,6 +29,7 @@ public record Schedule(
     String text,
     String cluster,
     Set<Variant> variants,
+    boolean hasDefaultClients,
     List<Expected> expected,
     List<Step> steps) {
   public static final Path DIRECTORY = Path.of("src/test/resources/faults/schedules");
@@ -119,6 +121,7 @@ public record Schedule(
   public static Schedule parse(String name, String text) {
     String cluster = CHECKLIST;
     Set<Variant> variants = EnumSet.noneOf(Variant.class);
+    boolean hasDefaultClients = false;
     List<Expected> expected = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     for (String written : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
@@ -128,6 +131,8 @@ public record Schedule(
         cluster = line.substring("cluster ".length()).strip();
       } else if (line.startsWith("variant ")) {
         variants.add(Variant.parse(line.substring("variant ".length()).strip()));
+      } else if (line.equals("default-clients")) {
+        hasDefaultClients = true;
       } else if (expect.matches()) {
         Rule rule = Rule.valueOf(expect.group(2).toUpperCase(Locale.ROOT));
         expected.add(new Expected(rule, expect.group(3), expect.group(1).equals("expect")));
@@ -138,10 +143,23 @@ public record Schedule(
     if (steps.isEmpty() || steps.get(steps.size() - 1).verb() != Action.VERIFY) {
       throw new IllegalArgumentException("The last step of " + name + " must be verify");
     }
-    if (!variants.isEmpty() && !cluster.equals(CHECKLIST)) {
+    if (variants.contains(Variant.AGED)
+        != steps.stream().anyMatch(step -> step.verb() == Action.PASS_YEAR)) {
+      throw new IllegalArgumentException(
+          name + " must have both the variant aged and the step pass-year, or neither");
+    }
+    if (variants.stream().anyMatch(variant -> variant != Variant.AGED)
+        && !cluster.equals(CHECKLIST)) {
       throw new IllegalArgumentException(
           name + " has both a cluster and a variant of the checklist");
     }
-    return new Schedule(name, text, cluster, variants, List.copyOf(expected), List.copyOf(steps));
+    return new Schedule(
+        name,
+        text,
+        cluster,
+        variants,
+        hasDefaultClients,
+        List.copyOf(expected),
+        List.copyOf(steps));
   }
 }

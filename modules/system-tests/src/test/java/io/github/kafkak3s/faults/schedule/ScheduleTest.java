@@ -16,6 +16,7 @@ import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -158,6 +159,23 @@ class ScheduleTest {
   }
 
   @Test
+  void onlyNewerSeedsLetAYearPassBeforeTheFirstFault() throws IOException {
+    int aged = 0;
+    for (int i = 0; i < 100; i++) {
+      assertFalse(Schedule.load("seed-" + (Seed.FIRST_AGED_SEED - 1 - i))
+          .variants()
+          .contains(Variant.AGED));
+      Schedule schedule = Schedule.load("seed-" + (Seed.FIRST_AGED_SEED + i));
+      if (schedule.variants().contains(Variant.AGED)) {
+        aged++;
+        assertEquals(Action.PASS_YEAR, schedule.steps().get(1).verb(), schedule.text());
+      }
+    }
+    assertTrue(aged > 30 && aged < 70, aged + " seeds");
+    assertThrows(IllegalArgumentException.class, () -> Schedule.parse("bad", "pass-year\nverify"));
+  }
+
+  @Test
   void nameOverridesVariantsAndLengthOfSeed() throws IOException {
     Schedule schedule = Schedule.load("seed-7+two-replicas+dedicated+1-incident");
     assertEquals(Set.of(Variant.TWO_REPLICAS, Variant.DEDICATED), schedule.variants());
@@ -199,8 +217,8 @@ class ScheduleTest {
   @Test
   void randomSchedulesFailOneNodeAtATimeOrAllAlike() throws IOException {
     Set<Fault> used = EnumSet.noneOf(Fault.class);
-    for (int seed = 0; seed < 200; seed++) {
-      Schedule schedule = Schedule.load("seed-" + seed);
+    for (int i = 0; i < 300; i++) {
+      Schedule schedule = Schedule.load("seed-" + (i < 200 ? i : Seed.FIRST_AGED_SEED + i));
       ActiveFaults active = new ActiveFaults();
       List<Step> incident = new ArrayList<>();
       for (Step step : schedule.steps()) {
@@ -240,6 +258,9 @@ class ScheduleTest {
     assertEquals(PauseLimit.NONE, active.pauseLimitMillis());
     active.all().forEach(active::remove);
     assertEquals(300_000, active.pauseLimitMillis());
+    active.fixLimit(Duration.ofSeconds(30));
+    active.add(new ActiveFaults.Active(Fault.KILL, 1, "", 0));
+    assertEquals(30_000, active.pauseLimitMillis());
     active.markRecovered();
     assertEquals(60_000, active.pauseLimitMillis());
   }

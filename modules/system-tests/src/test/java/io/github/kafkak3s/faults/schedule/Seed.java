@@ -13,6 +13,9 @@ record Seed(long number, Set<Variant> variants, int incidents) {
   /** Lower seeds always have the agent, so that their recorded schedules can be replayed. */
   static final int FIRST_SEED_WITHOUT_AGENT = 2000;
 
+  /** Lower seeds are never aged, and freeze a file system instead of hanging its device. */
+  static final int FIRST_AGED_SEED = 3000;
+
   private static final int DEFAULT_INCIDENTS = 6;
   private static final Pattern NAME = Pattern.compile("seed-([0-9]{1,18})((?:\\+[a-z0-9-]+)*)");
   private static final Pattern INCIDENTS = Pattern.compile("([1-9][0-9]?)-incidents?");
@@ -61,6 +64,9 @@ record Seed(long number, Set<Variant> variants, int incidents) {
       variants.add(Variant.NO_AGENT);
       // That variant turns off a part of the agent.
       variants.remove(Variant.MANUAL_RECOVERY);
+    }
+    if (number >= FIRST_AGED_SEED && random.nextBoolean()) {
+      variants.add(Variant.AGED);
     }
     return variants;
   }

@@ -23,7 +23,11 @@ public enum Variant {
   /** The volumes share the kubelet's file system, and Kafka applies retention within seconds. */
   SHARED_DISK,
   /** The cluster has {@code agent: false}, and gets {@code bootstrap: false} once it has formed. */
-  NO_AGENT;
+  NO_AGENT,
+  /**
+   * The long periods are scaled, for the step {@code pass-year}. Any cluster can have this variant.
+   */
+  AGED;
 
   /** The variants that every seed chooses from. Most disk faults do not hit a shared disk. */
   static final List<Variant> RANDOM =

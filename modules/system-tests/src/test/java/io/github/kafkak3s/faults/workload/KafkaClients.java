@@ -28,11 +28,6 @@ final class KafkaClients {
       connection.load(file);
     }
     connection.remove("group.id");
-    // With short timeouts, a pause shows the recovery of the cluster instead of the client's wait.
-    connection.putAll(Map.of(
-        "request.timeout.ms", "10000",
-        "socket.connection.setup.timeout.max.ms", "5000",
-        "metadata.max.age.ms", "10000"));
   }
 
   String prefix() {
