@@ -121,6 +121,13 @@ public record LintReport(
     if (baselined > 0) {
       text.append("; ").append(baselined).append(" in the baseline");
     }
+    long unproved =
+        proofs.stream().filter(proof -> proof.findUnmetPremise().isPresent()).count();
+    if (errors == 0 && unproved > 0) {
+      text.append(", but the fault tolerance of ")
+          .append(formatCount((int) unproved, "cluster"))
+          .append(" is not proved");
+    }
     return text.toString();
   }
 

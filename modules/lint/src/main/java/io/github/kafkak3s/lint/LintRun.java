@@ -138,9 +138,8 @@ public final class LintRun {
    */
   public void addProofs(BundleFindings bundleFindings) {
     if (proofs.size() < MAX_PROOFS) {
-      proofs.addAll(Proof.of(
-          bundleFindings.input().bundle(),
-          new StartBlockers(bundleFindings)::describeBlockingErrors));
+      proofs.addAll(
+          Proof.of(bundleFindings.input().bundle(), new StartBlockers(bundleFindings)::findDoubts));
     }
   }
 

@@ -3,6 +3,8 @@ package io.github.kafkak3s.lint;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.PremiseResult;
 import io.github.kafkak3s.manifests.ZooKeeperDetector;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -10,8 +12,10 @@ import io.github.kafkak3s.manifests.objects.GitOpsDeployer;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.ObjectReference;
 import io.github.kafkak3s.manifests.objects.Workload;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,10 +23,50 @@ import java.util.stream.Stream;
 
 /** Finds the errors that prevent a Kafka cluster from starting or working. */
 final class StartBlockers {
+  private static final Map<Impact, Premise> PREMISES_BY_IMPACT = Map.of(
+      Impact.CANNOT_RUN, Premise.WORKING_CLUSTER,
+      Impact.CANNOT_REPLICATE, Premise.REACHABLE_BROKERS);
+
   private final BundleFindings found;
 
   StartBlockers(BundleFindings found) {
     this.found = found;
+  }
+
+  /** Returns the premises of a cluster's proof that the findings refute or put in doubt. */
+  List<PremiseResult> findDoubts(KafkaCluster cluster) {
+    List<PremiseResult> doubts = new ArrayList<>();
+    describeBlockingErrors(cluster)
+        .ifPresent(fate -> doubts.add(Premise.WORKING_CLUSTER.refuted(
+            fate, cluster.workloads().get(0).object().location())));
+    for (ObjectFinding each : found.findings()) {
+      Finding finding = each.finding();
+      if (finding.impact() != Impact.CANNOT_REPLICATE || !affects(each, cluster)) {
+        continue;
+      }
+      String reason = each.ruleId() + " reports a problem with replication";
+      if (finding.severity() == Severity.ERROR) {
+        doubts.add(Premise.REACHABLE_BROKERS.refuted(reason, finding.location()));
+      } else if (finding.severity() == Severity.WARNING) {
+        doubts.add(Premise.REACHABLE_BROKERS.assumed(reason, finding.location()));
+      }
+    }
+    for (ObjectFinding each : found.suppressed()) {
+      Finding finding = each.finding();
+      Premise premise = PREMISES_BY_IMPACT.get(finding.impact());
+      if (premise != null && finding.severity() == Severity.ERROR && affects(each, cluster)) {
+        doubts.add(
+            premise.assumed("the error " + each.ruleId() + " is suppressed", finding.location()));
+      }
+    }
+    return doubts;
+  }
+
+  private boolean affects(ObjectFinding finding, KafkaCluster cluster) {
+    return finding.object().isPresent()
+        && cluster.workloads().stream()
+            .anyMatch(workload ->
+                dependsOn(workload, finding.object().get(), finding.finding().impact()));
   }
 
   /**

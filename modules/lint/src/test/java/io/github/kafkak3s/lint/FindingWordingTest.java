@@ -26,6 +26,7 @@ class FindingWordingTest {
       KK2101 | bad-each-pod-its-own-voter | list each pod in KAFKA_CONTROLLER_QUORUM_VOTERS
       KK2101 | bad-deployment | run a single pod, or use a StatefulSet
       KK2101 | bad-deployment-of-brokers | only one of the pods can register
+      KK2102 | bad-all-voters-at-the-headless-service | as in 0@kafka-0.kafka.events.svc.cluster.local:9093
       KK3503 | bad-short-name-alone | set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3
       KK3503 | bad-short-name-before-the-usual-one | set KAFKA_DEFAULT_REPLICATION_FACTOR=3
       KK3501 | bad-topic-with-the-replicas-of-the-brokers | --config min.insync.replicas=2
@@ -63,7 +64,7 @@ class FindingWordingTest {
       tcpSocket: {port: client} | tcpSocket: {port: clients} | has pods that never become ready (KK1007)
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "3" | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "5" | cannot create __consumer_offsets, because it has too few brokers for replication factor 5
       apiVersion: apps/v1 | {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: peers, namespace: events}, spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {app: kafka}}}]}]}}\\n---\\napiVersion: apps/v1 | does not serve all of its clients (KK5014)
-      KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3" | KAFKA_AUTO_CREATE_TOPICS_ENABLE, value: "false" | lint cannot tell which failures it survives, because clients create the topics with an unknown replication factor
+      KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3" | KAFKA_AUTO_CREATE_TOPICS_ENABLE, value: "false" | lint cannot tell which failures it survives, because clients create the topics with an unknown replication factor (kafka.yaml:36). The proof requires that the manifests state how each topic is replicated
       """)
   void summaryLineStatesEffectOfErrors(String from, String to, String line) throws IOException {
     MutationBase base = MutationBase.read("pod-index");
@@ -71,6 +72,45 @@ class FindingWordingTest {
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
     String last = proofLines(texts, base, RegisteredRule.all()).get(0);
     assertEquals(line, last.replaceFirst(".*?controllers\\):? ", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      value: "9000"                                       | false
+      value: "900000"                                     | true
+      valueFrom: {secretKeyRef: {name: site, key: value}} | true
+      """)
+  void lastLineStatesThatFaultToleranceIsNotProved(String value, boolean isUnproved)
+      throws IOException {
+    MutationBase base = MutationBase.read("pod-index");
+    SortedMap<String, String> texts = new TreeMap<>(base.texts());
+    texts.replaceAll((file, text) -> text.replace(
+        "env:", "env:\n        - {name: KAFKA_BROKER_SESSION_TIMEOUT_MS, " + value + "}"));
+
+    String summary = lint(texts, base, RegisteredRule.all()).summary();
+
+    assertEquals(isUnproved, summary.endsWith("of 1 cluster is not proved"), summary);
+  }
+
+  @Test
+  void summaryNamesSuppressedErrorThatBreaksReplication() throws IOException {
+    MutationBase base = MutationBase.read("pod-index");
+    SortedMap<String, String> texts = new TreeMap<>(base.texts());
+    texts.put("policy.yaml", """
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: quorum, namespace: events}
+        spec:
+          podSelector: {}
+          ingress: [{ports: [{port: 9093}]}] # kafka-k3s:ignore KK5014 another policy opens the port
+        """);
+
+    String line = proofLines(texts, base, RegisteredRule.all()).get(0);
+
+    assertTrue(
+        line.endsWith(
+            "This assumes that the brokers reach each other, although the error KK5014 is suppressed (policy.yaml:6)"),
+        line);
   }
 
   /** The three StatefulSets have one pod each, and Kubernetes would update them all at once. */
@@ -92,8 +132,13 @@ class FindingWordingTest {
 
   private static List<String> proofLines(
       SortedMap<String, String> texts, MutationBase base, List<RegisteredRule> rules) {
+    return ProofText.lines(lint(texts, base, rules).proofs().get(0));
+  }
+
+  private static LintReport lint(
+      SortedMap<String, String> texts, MutationBase base, List<RegisteredRule> rules) {
     LintRun run = new LintRun(rules, LocalDate.of(2027, 1, 1), Baseline.empty(), false);
     Bundles.lint(run, Bundles.parse(texts, base.context()), LintSettings.DEFAULT);
-    return ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0));
+    return run.finish(LintSettings.DEFAULT);
   }
 }

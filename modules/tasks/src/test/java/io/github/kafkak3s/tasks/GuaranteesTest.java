@@ -1,6 +1,7 @@
 package io.github.kafkak3s.tasks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.compiler.Compilation;
@@ -63,7 +64,8 @@ class GuaranteesTest {
               version: 4.3.1
             """ + pools.indent(2) + "  guarantees:\n" + guarantees.indent(4));
     Findings findings = new Findings();
-    Compilation compilation = KafkaCompiler.compile(directory, yaml, findings).orElseThrow();
+    Compilation compilation = KafkaCompiler.compile(directory, yaml, findings)
+        .orElseThrow(() -> new AssertionError(findings.sorted()));
     Bundle bundle = compilation.bundles().get(0);
     KafkaFile file = compilation.files().get(bundle.directory());
     LintRun run =
@@ -115,6 +117,52 @@ class GuaranteesTest {
     assertEquals(1, findings.size(), findings::toString);
     assertTrue(findings.get(0).contains("(" + topics + ")"), findings::toString);
     assertTrue(findings.get(0).contains(help), findings::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      spread: preferred | ''                                     | writes: {nodeFailures: 1}     | set spread: required
+      spread: none      | ''                                     | durability: {nodeFailures: 1} | set spread: required
+      spread: preferred | bootstrap: false                       | reads: {nodeFailures: 1}      | set spread: required
+      spread: required  | ''                                     | writes: {zoneFailures: 1}     | Set the zone of each pool
+      zone: east        | ''                                     | control: {zoneFailures: 1}    | at least 3 zones
+      spread: required  | config: {broker.session.timeout.ms: 1h} | writes: {nodeFailures: 1}    | 60 minutes with broker.session.timeout.ms=3600000
+      """)
+  void falseGuaranteeIsAnErrorWithoutTarget(
+      String poolField, String field, String guarantee, String expected) throws IOException {
+    List<String> findings = guaranteeFindings(
+        THREE_NODES.replace("replicas: 3", "replicas: 3, " + poolField) + field, guarantee);
+
+    assertEquals(1, findings.size(), findings::toString);
+    assertTrue(findings.get(0).contains("error KK3508"), findings::toString);
+    assertTrue(findings.get(0).contains(expected), findings::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      replicas: 3 | roles: [broker], replicas: 1, spread: preferred, storage: {size: 10Gi} | control: {nodeFailures: 1}
+      replicas: 5 | roles: [broker], replicas: 1, spread: preferred, storage: {size: 10Gi} | reads: {nodeFailures: 1}
+      """)
+  void guaranteeHoldsIfNoPlacementBreaksIt(String first, String second, String guarantee)
+      throws IOException {
+    String pools =
+        "nodePools: {kafka: {%s, firstNodeId: 0, storage: {size: 10Gi}}, more: {firstNodeId: 10, %s}}"
+            .formatted(first, second);
+
+    assertEquals(List.of(), guaranteeFindings(pools, guarantee));
+  }
+
+  @Test
+  void declaredVolumesKeepPodsApartWithoutAntiAffinity() throws IOException {
+    String pools = """
+        nodePools:
+          kafka: {replicas: 3, firstNodeId: 0, spread: preferred, storage: {size: 10Gi, path: /srv/kafka, nodes: [k1, k2, k3]}}
+          more: {roles: [broker], replicas: 1, firstNodeId: 10, storage: {size: 10Gi}}
+        """;
+
+    String findings = guaranteeFindings(pools, "control: {nodeFailures: 1}").toString();
+
+    assertFalse(findings.contains("error KK3508"), findings);
   }
 
   @Test

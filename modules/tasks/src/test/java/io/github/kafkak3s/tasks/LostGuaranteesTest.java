@@ -41,6 +41,7 @@ class LostGuaranteesTest {
       topics: {a: {replicationFactor: 3}}; config: {default.replication.factor: 1} | topics: [a]; config: {default.replication.factor: 1} | reads stop when kafka-0 is down (topic "a")
       topics: [a] | topics: {a: {config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
       '' | topics: {a: {replicationFactor: 2, config: {min.insync.replicas: 1}}} | a write can be acknowledged by 1 instead of 2 replicas (topic "a")
+      '' | config: {broker.session.timeout.ms: 1h} | writes pause for up to 60 minutes
       '' | automaticRecovery: false | automatic recovery is off
       '' | config: {unclean.leader.election.enable: true} | an unclean leader election can lose acknowledged records when kafka-0 is down
       config: {min.insync.replicas: 1} | config: {min.insync.replicas: 1, unclean.leader.election.enable: true} | an out-of-sync replica can become the leader

@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.yaml.YamlNode;
+import io.github.kafkak3s.manifests.PodPlacement;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.Selector;
 import io.github.kafkak3s.manifests.objects.Workload;
@@ -49,6 +50,17 @@ final class AntiAffinity {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether {@code workload} has a hard rule against the pods of {@code other} whose
+   * topology key may stand for zones.
+   */
+  static boolean maySeparateZones(Workload workload, Workload other) {
+    return PodPlacement.separationRulesOf(workload).stream()
+        .filter(PodPlacement.SeparationRule::isRequired)
+        .filter(rule -> !rule.node().textAt("topologyKey").equals(NodeAffinity.HOSTNAME_LABEL))
+        .anyMatch(rule -> rule.selector().matches(other.podLabels()));
   }
 
   /** Returns the hard spread constraints of a workload. */

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.proof;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.EmptyDiskGuard;
@@ -9,6 +10,7 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import io.github.kafkak3s.manifests.nodes.NodeProperty;
 import io.github.kafkak3s.manifests.objects.DeclaredTopic;
 import io.github.kafkak3s.manifests.objects.DisruptionBudget;
+import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -24,6 +26,7 @@ import java.util.Set;
 /** Builds the failure model of a Kafka cluster from its manifests. */
 final class FailureModelReader {
   private static final String RACK = "broker.rack";
+  private static final String ROLES = "process.roles";
 
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
@@ -47,38 +50,83 @@ final class FailureModelReader {
     this.drainingIds = bundle.provisionerStateOf(cluster).nodeIds(StateLine.Kind.DRAIN);
   }
 
-  /**
-   * Returns the reason why fault tolerance cannot be proved for the cluster, or empty if it can.
-   */
-  Optional<String> unprovableReason() {
+  /** Returns the unknown premise that rules out a failure model, or empty if there is a model. */
+  Optional<PremiseResult> findGap() {
     Set<Integer> ids = new HashSet<>();
     for (KafkaNode node : cluster.nodes()) {
-      if (bundle.set().hasUnknownChanges(node.workload().object())) {
-        return Optional.of(
-            "it is unknown how a kustomization changes " + node.workload().displayName());
+      Optional<PremiseResult> gap = findGap(node);
+      if (gap.isPresent()) {
+        return gap;
       }
-      if (!node.intendedConfigFiles().isEmpty()) {
-        return Optional.of("Kafka does not read the mounted file "
-            + node.intendedConfigFiles().get(0).key());
-      }
-      if (!node.declaredConfig().isComplete()) {
-        return Optional.of("some Kafka settings of " + node.podName() + " are unknown");
-      }
-      if (node.roles().isEmpty() || node.nodeId().isEmpty()) {
-        return Optional.of("the role or id of " + node.podName() + " is unknown");
-      }
-      if (!ids.add(node.nodeId().get())) {
-        return Optional.of(
-            "several Kafka nodes have the node id " + node.nodeId().get());
+      if (!ids.add(node.nodeId().orElseThrow())) {
+        return unknownNodes(
+            "several Kafka nodes have the node id " + node.nodeId().orElseThrow(),
+            nodeIdLocationOf(node));
       }
     }
-    if (evictable.contains(OptionalInt.empty())) {
-      return Optional.of("a PodDisruptionBudget cannot be read");
+    int unreadBudget = evictable.indexOf(OptionalInt.empty());
+    if (unreadBudget >= 0) {
+      return unknownNodes(
+          "a PodDisruptionBudget cannot be read",
+          budgets.get(unreadBudget).object().location());
+    }
+    if (cluster.brokers().isEmpty()) {
+      return unknownNodes(
+          "lint found no broker", cluster.nodes().get(0).declaredConfig().locationOf(ROLES));
     }
     if (hasUnusedDefaultReplicationFactor() && createdTopics().isEmpty()) {
-      return Optional.of("clients create the topics with an unknown replication factor");
+      return Optional.of(Premise.KNOWN_TOPICS.unknown(
+          "clients create the topics with an unknown replication factor",
+          cluster.brokers().get(0).declaredConfig().locationOf("auto.create.topics.enable")));
     }
-    return cluster.brokers().isEmpty() ? Optional.of("lint found no broker") : Optional.empty();
+    return Optional.empty();
+  }
+
+  private Optional<PremiseResult> findGap(KafkaNode node) {
+    K8sObject workload = node.workload().object();
+    if (bundle.set().hasUnknownChanges(workload)) {
+      UnresolvedConstruct change =
+          bundle.set().kustomizeOutcome().unresolvedChanges().get(workload);
+      return unknownNodes(
+          "it is unknown how a kustomization changes " + node.workload().displayName(),
+          change == null ? workload.location() : change.location());
+    }
+    if (!node.intendedConfigFiles().isEmpty()) {
+      return unknownNodes(
+          "Kafka does not read the mounted file "
+              + node.intendedConfigFiles().get(0).key(),
+          node.declaredConfig().locationForMissingProperty());
+    }
+    if (!node.declaredConfig().isComplete()) {
+      return unknownNodes(
+          "some Kafka settings of " + node.podName() + " are unknown", unreadSourceOf(node));
+    }
+    if (node.roles().isEmpty() || node.nodeId().isEmpty()) {
+      return unknownNodes(
+          "the role or id of " + node.podName() + " is unknown",
+          node.roles().isEmpty()
+              ? node.declaredConfig().locationOf(ROLES)
+              : nodeIdLocationOf(node));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<PremiseResult> unknownNodes(String reason, SourceLocation location) {
+    return Optional.of(Premise.KNOWN_NODES.unknown(reason, location));
+  }
+
+  private static SourceLocation nodeIdLocationOf(KafkaNode node) {
+    return node.nodeIdProperty()
+        .map(NodeProperty::keyLocation)
+        .orElse(node.declaredConfig().locationForMissingProperty());
+  }
+
+  /** Returns the first construct of a pod that lint cannot analyze, or else its Kafka command. */
+  private static SourceLocation unreadSourceOf(KafkaNode node) {
+    return node.resolvedPod().unresolved().stream()
+        .map(UnresolvedConstruct::location)
+        .findFirst()
+        .orElseGet(() -> node.resolvedPod().mainLaunch().program().location());
   }
 
   /**
@@ -88,7 +136,7 @@ final class FailureModelReader {
    */
   List<UnresolvedConstruct> findUnresolvedValues() {
     List<UnresolvedConstruct> unknowns = new ArrayList<>();
-    if (unprovableReason().isPresent()) {
+    if (findGap().isPresent()) {
       return unknowns;
     }
     for (KafkaNode node : cluster.controllers()) {
@@ -114,6 +162,10 @@ final class FailureModelReader {
 
   /** Returns the model, or empty if the cluster is too large to analyze. */
   Optional<FailureModel> read() {
+    return read(TopologyReader.Placements.POSSIBLY_ALLOWED);
+  }
+
+  Optional<FailureModel> read(TopologyReader.Placements placements) {
     PinnedPods pinned = new PinnedPods(bundle, cluster);
     Map<List<Object>, List<KafkaNode>> alike = new LinkedHashMap<>();
     for (KafkaNode node : cluster.nodes()) {
@@ -148,9 +200,7 @@ final class FailureModelReader {
           hasEphemeralStorage(first),
           budgetIndexOf(first)));
     }
-    List<NodeAffinity> affinities =
-        alike.values().stream().map(nodes -> pinned.affinityOf(nodes.get(0))).toList();
-    return new TopologyReader(workloads, affinities, pinned.schedulableNodes())
+    return new TopologyReader(workloads, List.copyOf(alike.values()), pinned, placements)
         .read(kinds)
         .map(topology -> new FailureModel(
             kinds,

@@ -50,6 +50,7 @@ public final class LostGuarantees {
   }
 
   private List<String> describe() {
+    comparePremises(before.premises(), after.premises());
     before
         .powerCut()
         .ifPresent(was -> after.powerCut().ifPresent(now -> comparePowerCuts(was, now)));
@@ -73,6 +74,14 @@ public final class LostGuarantees {
     }
     topicsByChange.forEach((change, names) -> compareReplication(change, join(names)));
     return List.copyOf(sentences);
+  }
+
+  private void comparePremises(Premises was, Premises now) {
+    for (PremiseResult result : now.all()) {
+      if (result.status().compareTo(was.resultOf(result.premise()).status()) < 0) {
+        sentences.add(result.reason());
+      }
+    }
   }
 
   private String formerNameOf(String topic) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,6 +33,11 @@ public record MinimalFailure(
   public List<String> pods() {
     return Stream.concat(restartingPods.stream(), failedPods.stream().flatMap(List::stream))
         .toList();
+  }
+
+  /** Describes the effect, such as {@code writes stop when kafka-1 and kafka-2 are down}. */
+  public String describe(Capability broken, FailureType failure) {
+    return ProofSentences.describeFailure(broken, failure, this);
   }
 
   /**

@@ -21,23 +21,43 @@ final class PinnedPods {
   private static final int MAX_PODS = 16;
 
   private final ManifestModel bundle;
+  private final Map<KafkaNode, String> volumeNodes = new LinkedHashMap<>();
+
+  /** The entries of {@link #volumeNodes} that the search uses. */
   private final Map<KafkaNode, String> nodesByPod = new LinkedHashMap<>();
+
   private final boolean areAllPinned;
 
   PinnedPods(ManifestModel bundle, KafkaCluster cluster) {
     this.bundle = bundle;
-    if (cluster.nodes().size() <= MAX_PODS) {
-      for (ReservedVolume volume : ReservedVolume.findAllIn(bundle)) {
-        if (cluster.nodes().contains(volume.owner())) {
-          nodesByPod.putIfAbsent(volume.owner(), volume.directory().node());
-        }
+    for (ReservedVolume volume : ReservedVolume.findAllIn(bundle)) {
+      if (cluster.nodes().contains(volume.owner())) {
+        volumeNodes.putIfAbsent(volume.owner(), volume.directory().node());
       }
+    }
+    if (cluster.nodes().size() <= MAX_PODS) {
+      nodesByPod.putAll(volumeNodes);
     }
     areAllPinned = nodesByPod.size() == cluster.nodes().size();
     if (!areAllPinned && bundle.context().namedNodes().isEmpty()) {
       // It is unknown which of the counted nodes the volumes are on.
       nodesByPod.clear();
     }
+  }
+
+  /** Returns whether volumes keep each pod of one group away from each pod of another group. */
+  boolean keepApart(List<KafkaNode> group, List<KafkaNode> others) {
+    for (KafkaNode pod : group) {
+      for (KafkaNode other : others) {
+        boolean mayShare = !volumeNodes.containsKey(pod)
+            || !volumeNodes.containsKey(other)
+            || volumeNodes.get(pod).equals(volumeNodes.get(other));
+        if (mayShare && !pod.equals(other)) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** Returns the zones and nodes that a pod's template and volumes allow. */

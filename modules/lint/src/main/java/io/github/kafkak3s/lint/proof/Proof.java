@@ -10,6 +10,7 @@ import io.github.kafkak3s.manifests.nodes.Readiness;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.UnresolvedConstruct;
 import io.github.kafkak3s.manifests.objects.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,7 +25,8 @@ import java.util.function.Function;
 /**
  * The fault-tolerance proof of one Kafka cluster. For each guarantee and type of failure, it gives
  * the smallest failure that breaks the guarantee under any possible placement of replicas and pods.
- * All results are exact, and a result that depends on unknown values is omitted.
+ * All results are exact, and a result that depends on unknown values is omitted. The results count
+ * replicas and voters, so they hold only as far as the {@link #premises} do.
  *
  * @param file the file of the cluster's first workload, or the overlay kustomization that builds
  *     that workload
@@ -40,8 +42,8 @@ import java.util.function.Function;
  * @param exemptions the reason for each topic that the proof leaves out, by the topic's description
  * @param k3s the parts of K3s that can fail together with a node
  * @param powerCut the result of a power cut of all nodes, or empty if it is unknown
- * @param blockers the effect of lint errors on the cluster, such as {@code does not start
- *     (KK5001)}; empty if no error blocks the cluster
+ * @param failover the longest pause of writes after a failure, or empty if it is unknown
+ * @param premises the status of each premise
  * @param unprovableReason the reason why no proof is possible; empty if there is a proof
  * @param smallestFailures the smallest failures that break each guarantee, or an empty map if no
  *     proof is possible
@@ -59,9 +61,16 @@ public record Proof(
     Map<String, String> exemptions,
     K3sDependencies k3s,
     Optional<PowerCut> powerCut,
-    Optional<String> blockers,
+    Optional<Duration> failover,
+    Premises premises,
     Optional<String> unprovableReason,
     Map<Capability, Map<FailureType, MinimalFailure>> smallestFailures) {
+  /**
+   * Any failure that stops reads or the quorum also stops writes, so a summary needs only these.
+   */
+  public static final List<Capability> SUMMARIZED =
+      List.of(Capability.WRITES, Capability.DURABILITY);
+
   static final String MANUAL_RECOVERY_CAVEAT =
       "automatic recovery is off, so writes can stop until an administrator acts: if a disk hangs, a heap"
           + " stays full, a clock steps back, or a node or its disk does not survive a power cut";
@@ -71,29 +80,26 @@ public record Proof(
 
   private static final String JWKS_URL_PROPERTY = "sasl.oauthbearer.jwks.endpoint.url";
 
-  private static final String TOO_MANY_GROUPS_REASON =
-      "the cluster has more than 64 kinds of pods or nodes, which is too many to analyze";
-
   public Proof {
     smallestFailures = Collections.unmodifiableMap(smallestFailures);
   }
 
   /** Returns the proofs for a bundle's clusters, assuming that each cluster starts. */
   public static List<Proof> of(ManifestModel bundle) {
-    return of(bundle, cluster -> Optional.empty());
+    return of(bundle, cluster -> List.of());
   }
 
   /**
    * Returns the proofs for a bundle's clusters, skipping clusters in ZooKeeper mode.
    *
-   * @param blockers a function that describes the effect of lint errors on a cluster
+   * @param findings returns the premises of a cluster that lint's findings put in doubt
    */
   public static List<Proof> of(
-      ManifestModel bundle, Function<KafkaCluster, Optional<String>> blockers) {
+      ManifestModel bundle, Function<KafkaCluster, List<PremiseResult>> findings) {
     List<Proof> proofs = new ArrayList<>();
     for (KafkaCluster cluster : bundle.clusters()) {
       if (!cluster.usesZooKeeper()) {
-        proofs.add(of(bundle, cluster, blockers.apply(cluster)));
+        proofs.add(of(bundle, cluster, findings.apply(cluster)));
       }
     }
     return proofs;
@@ -113,11 +119,29 @@ public record Proof(
     return List.copyOf(unknowns);
   }
 
-  /** Returns the proof for one cluster in KRaft mode. */
-  public static Proof of(ManifestModel bundle, KafkaCluster cluster, Optional<String> blockers) {
+  /** Returns the proof for one cluster in KRaft mode, assuming that it starts. */
+  public static Proof of(ManifestModel bundle, KafkaCluster cluster) {
+    return of(bundle, cluster, List.of());
+  }
+
+  private static Proof of(
+      ManifestModel bundle, KafkaCluster cluster, List<PremiseResult> fromFindings) {
     FailureModelReader reader = new FailureModelReader(bundle, cluster);
-    Optional<String> gap = reader.unprovableReason();
+    PremiseChecks checks = new PremiseChecks(bundle, cluster);
+    Optional<PremiseResult> gap = reader.findGap();
     Optional<FailureModel> model = gap.isPresent() ? Optional.empty() : reader.read();
+    Map<Capability, Map<FailureType, MinimalFailure>> failures =
+        model.map(Proof::computeSmallestFailures).orElse(Map.of());
+    Optional<PremiseResult> noModel =
+        model.isPresent() ? Optional.empty() : gap.or(() -> Optional.of(checks.tooLarge()));
+    boolean areNodesKnown =
+        gap.filter(each -> each.premise() == Premise.KNOWN_NODES).isEmpty();
+    List<PremiseResult> doubts = new ArrayList<>(fromFindings);
+    noModel.ifPresent(each -> doubts.addAll(PremiseChecks.uncheckedBecauseOf(each)));
+    if (areNodesKnown) {
+      doubts.addAll(checks.checkManifests());
+    }
+    model.ifPresent(each -> doubts.addAll(checks.checkSearch(each, failures)));
     Workload first = cluster.workloads().get(0);
     return new Proof(
         bundle
@@ -140,9 +164,10 @@ public record Proof(
         reader.exemptions(),
         K3sDependencies.of(cluster, bundle.context().nodes()),
         gap.isPresent() ? Optional.empty() : PowerCut.of(bundle, cluster, reader.createdTopics()),
-        blockers,
-        model.isPresent() ? Optional.empty() : Optional.of(gap.orElse(TOO_MANY_GROUPS_REASON)),
-        model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
+        areNodesKnown ? new Failover(cluster).pause() : Optional.empty(),
+        new Premises(doubts),
+        noModel.map(PremiseResult::reason),
+        failures);
   }
 
   static String describeExemption(String topic, String reason) {
@@ -188,12 +213,52 @@ public record Proof(
     return Optional.ofNullable(smallestFailures.getOrDefault(promise, Map.of()).get(failure));
   }
 
+  /** Returns whether a capability survives a number of failures, and its premises are met. */
+  public boolean survives(Capability capability, FailureType type, int failures) {
+    return premises.findUnmet(List.of(capability)).isEmpty()
+        && smallestFailure(capability, type)
+            .filter(smallest -> smallest.toleratedFailures() >= failures)
+            .isPresent();
+  }
+
+  /**
+   * Returns the effect of lint errors on the cluster, such as {@code does not start (KK5001)}, or
+   * empty if no error blocks the cluster.
+   */
+  public Optional<String> blockers() {
+    return Optional.of(premises.resultOf(Premise.WORKING_CLUSTER))
+        .filter(result -> result.status() == PremiseResult.Status.REFUTED)
+        .map(PremiseResult::reason);
+  }
+
+  /**
+   * Returns the premise that keeps a summary from saying which failures the cluster survives. A
+   * capability that does not even survive the loss of a pod needs no premise.
+   */
+  public Optional<PremiseResult> findUnmetPremise() {
+    return premises.findUnmet(claimedCapabilities());
+  }
+
+  /** Returns the premises that the summary assumes. */
+  public List<PremiseResult> assumptions() {
+    return premises.neededBy(claimedCapabilities()).stream()
+        .filter(result -> result.status() == PremiseResult.Status.ASSUMED)
+        .toList();
+  }
+
+  private List<Capability> claimedCapabilities() {
+    return SUMMARIZED.stream()
+        .filter(capability -> smallestFailure(capability, FailureType.POD)
+            .filter(smallest -> smallest.toleratedFailures() < 1)
+            .isEmpty())
+        .toList();
+  }
+
   /**
    * Describes the smallest failure, such as {@code writes stop when kafka-1 and kafka-2 are down}.
    */
   public String describeFailure(Capability promise, FailureType failure) {
-    return ProofSentences.describeFailure(
-        promise, failure, smallestFailure(promise, failure).orElseThrow());
+    return smallestFailure(promise, failure).orElseThrow().describe(promise, failure);
   }
 
   /**
@@ -202,6 +267,10 @@ public record Proof(
    */
   public List<String> describeFailures() {
     List<String> sentences = new ArrayList<>(ProofSentences.describeFailures(smallestFailures));
+    if (survives(Capability.WRITES, FailureType.POD, 1)) {
+      failover.ifPresent(pause -> sentences.add(
+          "after a failure, writes pause for up to about " + Failover.describe(pause)));
+    }
     if (brokers > 1
         && !isForAllTopics
         && !smallestFailures.getOrDefault(Capability.WRITES, Map.of()).isEmpty()) {

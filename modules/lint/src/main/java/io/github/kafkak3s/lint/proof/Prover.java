@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds the smallest failures that break one guarantee. For every minimal set of pods whose loss
@@ -31,11 +32,8 @@ final class Prover {
   static Map<FailureType, MinimalFailure> findSmallestFailures(
       FailureModel model, Capability promise) {
     Map<FailureType, MinimalFailure> known = new EnumMap<>(FailureType.class);
-    if (!model.canEvaluate(promise)) {
-      return known;
-    }
     Prover prover = new Prover(model, promise);
-    if (!model.visitBreakingSets(promise, prover::recordBreakingSet)) {
+    if (!prover.search()) {
       return known;
     }
     for (Map.Entry<FailureType, MinimalFailure> found : prover.worst.entrySet()) {
@@ -46,6 +44,34 @@ final class Prover {
       }
     }
     return known;
+  }
+
+  /**
+   * Returns the smallest failure under the worst placement in the model's topology, even if other
+   * placements are better. Returns empty if the result is unknown.
+   */
+  static Optional<MinimalFailure> findWorstCase(
+      FailureModel model, Capability promise, FailureType failure) {
+    Prover prover = new Prover(model, promise);
+    return prover.search() && prover.isResultReliable(failure)
+        ? Optional.ofNullable(prover.worst.get(failure))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a failure such that every smaller failure is survived in every placement, or empty if
+   * there is no such result. Zones need an exact result, because the model lacks the unknown zones.
+   */
+  static Optional<MinimalFailure> findLowerBound(
+      FailureModel model, Capability promise, FailureType failure) {
+    return failure == FailureType.ZONE
+        ? Optional.ofNullable(findSmallestFailures(model, promise).get(failure))
+        : findWorstCase(model, promise, failure);
+  }
+
+  /** Records all breaking sets. Returns false if facts are missing or there are too many sets. */
+  private boolean search() {
+    return model.canEvaluate(promise) && model.visitBreakingSets(promise, this::recordBreakingSet);
   }
 
   /**

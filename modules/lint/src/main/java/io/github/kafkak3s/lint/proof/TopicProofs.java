@@ -35,7 +35,7 @@ public final class TopicProofs {
   /** Returns empty if the pods or the replication settings of the cluster are unknown. */
   public static Optional<TopicProofs> of(ManifestModel bundle, KafkaCluster cluster) {
     FailureModelReader reader = new FailureModelReader(bundle, cluster);
-    if (cluster.usesZooKeeper() || reader.unprovableReason().isPresent()) {
+    if (cluster.usesZooKeeper() || reader.findGap().isPresent()) {
       return Optional.empty();
     }
     List<DeclaredTopic> declared = reader.createdTopics();
@@ -60,6 +60,11 @@ public final class TopicProofs {
     return Prover.findSmallestFailures(model.withOnlyTopics(group), guarantee);
   }
 
+  /** Returns the premises that follow from the manifests. */
+  Premises premises() {
+    return new Premises(new PremiseChecks(bundle, cluster).checkManifests());
+  }
+
   boolean needsManualRecovery() {
     return Proof.needsManualRecovery(cluster);
   }
@@ -81,9 +86,10 @@ public final class TopicProofs {
       ReplicaSettings settings, Capability guarantee, FailureType failure, int failures) {
     TopicGroup group = new TopicGroup(
         TopicGroup.DEFAULT_TOPICS_NAME, (int) settings.factor(), (int) settings.minIsr());
-    MinimalFailure smallest = smallestFailures(group, guarantee).get(failure);
-    return smallest != null
-        && (smallest.toleratedFailures() >= failures || smallest.cause().isQuorum());
+    return Prover.findLowerBound(model.withOnlyTopics(group), guarantee, failure)
+        .filter(smallest ->
+            smallest.toleratedFailures() >= failures || smallest.cause().isQuorum())
+        .isPresent();
   }
 
   /** Returns the affected topic, or empty if default or internal topics are affected. */

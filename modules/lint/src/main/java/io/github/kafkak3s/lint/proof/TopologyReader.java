@@ -1,6 +1,8 @@
 package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.manifests.KubernetesNode;
+import io.github.kafkak3s.manifests.PodPlacement;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,10 +19,24 @@ final class TopologyReader {
   private static final String UNSPECIFIED = "";
 
   private final List<Workload> workloads;
+  private final List<List<KafkaNode>> pods;
+  private final PinnedPods pinned;
+  private final Placements placements;
   private final List<NodeAffinity> affinities;
   private final List<KubernetesNode> nodes;
   private final boolean isKnown;
   private final List<String> zones;
+
+  /** How to treat the scheduling rules and zones that lint cannot evaluate. */
+  enum Placements {
+    /** Such rules are ignored. A guarantee that holds in this topology is true. */
+    POSSIBLY_ALLOWED,
+    /**
+     * Such rules keep their pods apart, and all nodes without a known zone are in one zone. A
+     * guarantee that fails in this topology is false.
+     */
+    CERTAINLY_ALLOWED
+  }
 
   /** The key of a group of equivalent nodes: all nodes in a zone, or a single named node. */
   private record NodeGroupKey(String zone, String name) {}
@@ -29,15 +45,20 @@ final class TopologyReader {
    * Creates a reader.
    *
    * @param workloads the workloads that create the cluster's pods
-   * @param affinities the allowed zones and nodes of each pod group
-   * @param knownNodes the schedulable Kubernetes nodes, or empty if unknown
+   * @param pods the pods of each pod group
    */
   TopologyReader(
       List<Workload> workloads,
-      List<NodeAffinity> affinities,
-      Optional<List<KubernetesNode>> knownNodes) {
+      List<List<KafkaNode>> pods,
+      PinnedPods pinned,
+      Placements placements) {
     this.workloads = workloads;
-    this.affinities = affinities;
+    this.pods = pods;
+    this.pinned = pinned;
+    this.placements = placements;
+    this.affinities =
+        pods.stream().map(group -> pinned.affinityOf(group.get(0))).toList();
+    Optional<List<KubernetesNode>> knownNodes = pinned.schedulableNodes();
     this.nodes = knownNodes.orElse(List.of());
     this.isKnown = knownNodes.isPresent();
     Set<String> names = new LinkedHashSet<>();
@@ -48,6 +69,9 @@ final class TopologyReader {
       names.addAll(affinity.zones().orElse(Set.of()));
     }
     names.remove(UNSPECIFIED);
+    if (placements == Placements.CERTAINLY_ALLOWED) {
+      names.add(UNSPECIFIED);
+    }
     this.zones = List.copyOf(names);
   }
 
@@ -75,6 +99,10 @@ final class TopologyReader {
         byNode[kind] |=
             haveAntiAffinity(workload, others, NodeAffinity.HOSTNAME_LABEL) ? 1L << other : 0;
         byZone[kind] |= haveAntiAffinity(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
+        if (placements == Placements.CERTAINLY_ALLOWED) {
+          byNode[kind] |= mayNeedSeparateNodes(pods.get(kind), pods.get(other)) ? 1L << other : 0;
+          byZone[kind] |= mayNeedSeparateZones(workload, others) ? 1L << other : 0;
+        }
       }
     }
     return Optional.of(new Topology(
@@ -133,6 +161,16 @@ final class TopologyReader {
   private boolean haveAntiAffinity(int one, int other, String key) {
     return AntiAffinity.hasAntiAffinityAgainst(workloads.get(one), workloads.get(other), key)
         || AntiAffinity.hasAntiAffinityAgainst(workloads.get(other), workloads.get(one), key);
+  }
+
+  private boolean mayNeedSeparateNodes(List<KafkaNode> group, List<KafkaNode> others) {
+    return PodPlacement.requiresSeparateNodes(group.get(0), others.get(others.size() - 1))
+        || pinned.keepApart(group, others);
+  }
+
+  private boolean mayNeedSeparateZones(int one, int other) {
+    return AntiAffinity.maySeparateZones(workloads.get(one), workloads.get(other))
+        || AntiAffinity.maySeparateZones(workloads.get(other), workloads.get(one));
   }
 
   /**

@@ -8,6 +8,8 @@ import io.github.kafkak3s.core.yaml.JsonWriter;
 import io.github.kafkak3s.lint.LintReport;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.PremiseResult;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.LinkedHashMap;
@@ -67,10 +69,27 @@ final class JsonFormat {
         proof.unprovableReason().orElse(""),
         "promises",
         promises);
+    json.put(
+        "premises",
+        proof.premises().all().stream().map(each -> premiseToJson(each, tool)).toList());
+    proof.failover().ifPresent(pause -> json.put("failoverMillis", pause.toMillis()));
     if (!proof.exemptions().isEmpty()) {
       json.put("exemptions", proof.exemptions());
     }
     return json;
+  }
+
+  private static Map<String, Object> premiseToJson(PremiseResult result, ReportContext tool) {
+    Premise premise = result.premise();
+    Map<String, Object> map = Json.object(
+        "premise", premise.reportName(),
+        "status", result.status().reportName(),
+        "neededBy", premise.capabilities().stream().map(Capability::displayName).toList());
+    result.location().ifPresent(location -> {
+      map.put("reason", result.reason());
+      map.putAll(locationToJson(location, tool));
+    });
+    return map;
   }
 
   private static Map<String, Object> failureToJson(MinimalFailure smallest) {

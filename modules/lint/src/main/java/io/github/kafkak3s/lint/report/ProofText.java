@@ -1,10 +1,13 @@
 package io.github.kafkak3s.lint.report;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
 import io.github.kafkak3s.lint.proof.PowerCut;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.PremiseResult;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.nodes.Readiness;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /**
  * Formats a cluster's fault-tolerance proof for the console. The headline gives the number of
@@ -25,24 +29,36 @@ public final class ProofText {
       ". To also check the loss of Kubernetes nodes, describe them with an option such as -Dkafka-k3s.nodes=servers=1,agents=2";
 
   private final Proof proof;
+  private final String prefix;
   private final List<String> lines = new ArrayList<>();
 
-  private ProofText(Proof proof) {
+  private ProofText(Proof proof, String prefix) {
     this.proof = proof;
+    this.prefix = prefix;
   }
 
   /** Returns the lines of a proof. The first line is a self-contained summary. */
   public static List<String> lines(Proof proof) {
-    ProofText text = new ProofText(proof);
+    return lines(proof, "");
+  }
+
+  /**
+   * Returns the lines of a proof.
+   *
+   * @param prefix the path that is prepended to file names, which is empty or ends with {@code /}
+   */
+  public static List<String> lines(Proof proof, String prefix) {
+    ProofText text = new ProofText(proof, prefix);
     text.lines.add(
         Texts.escapeInvisible(text.headline() + text.exemptTopics() + text.ignoredFlushInterval()));
     if (proof.unprovableReason().isEmpty() && proof.blockers().isEmpty()) {
-      if (text.toleratedFailures(FailureType.POD).orElse(0) > 0) {
+      boolean isProved = proof.findUnmetPremise().isEmpty();
+      if (isProved && text.toleratedFailures(FailureType.POD).orElse(0) > 0) {
         text.addColocatedPods();
         text.addPlannedDowntimeTolerance();
       }
       proof.describeFailures().forEach(text::addWrappedLine);
-      if (text.toleratedFailures(FailureType.NODE).orElse(0) > 0) {
+      if (isProved && text.toleratedFailures(FailureType.NODE).orElse(0) > 0) {
         new K3sCaveats(proof.k3s()).details().forEach(text::addWrappedLine);
       }
     }
@@ -54,9 +70,9 @@ public final class ProofText {
    * the caveat to the headline only once, even if there are several clusters.
    */
   public static String headlineCaveat(Proof proof) {
-    ProofText text = new ProofText(proof);
+    ProofText text = new ProofText(proof, "");
     OptionalInt nodes = text.toleratedFailures(FailureType.NODE);
-    if (proof.blockers().isPresent()
+    if (proof.findUnmetPremise().isPresent()
         || text.toleratedFailures(FailureType.POD).orElse(0) < 1
         || nodes.orElse(1) < 1) {
       return "";
@@ -69,19 +85,43 @@ public final class ProofText {
     if (proof.blockers().isPresent()) {
       return cluster + " " + proof.blockers().get();
     }
-    if (proof.unprovableReason().isPresent()) {
-      return cluster + ": lint cannot tell which failures it survives, because "
-          + proof.unprovableReason().get();
-    }
-    OptionalInt pods = toleratedFailures(FailureType.POD);
-    if (pods.isEmpty()) {
-      return cluster
-          + ": lint cannot tell which failures it survives. The finding KK1015 gives the reason";
-    }
-    if (pods.getAsInt() < 0) {
+    if (toleratedFailures(FailureType.POD).orElse(0) < 0) {
       return cluster + describeStartupFailure();
     }
-    return cluster + " " + new SurvivalText(proof).describe();
+    Optional<PremiseResult> unmet = proof.findUnmetPremise();
+    if (unmet.isPresent()) {
+      String verdict = unmet.get().status() == PremiseResult.Status.REFUTED
+          ? " may not survive a failure"
+          : ": lint cannot tell which failures it survives";
+      return "%s%s, because %s. The proof requires that %s"
+          .formatted(
+              cluster,
+              verdict,
+              locatedReason(unmet.get()),
+              unmet.get().premise().statement());
+    }
+    return cluster + " " + new SurvivalText(proof).describe() + assumptions() + sharedNodes();
+  }
+
+  private String assumptions() {
+    return proof.assumptions().stream()
+        .map(result -> ". This assumes that %s, although %s"
+            .formatted(result.premise().statement(), locatedReason(result)))
+        .collect(Collectors.joining());
+  }
+
+  /** Returns a sentence if the summary counts pods because some may share a Kubernetes node. */
+  private String sharedNodes() {
+    PremiseResult result = proof.premises().resultOf(Premise.SEPARATE_NODES);
+    return result.isUnmet() && toleratedFailures(FailureType.NODE).isEmpty()
+        ? ". It may not survive the loss of a node, because " + locatedReason(result)
+        : "";
+  }
+
+  private String locatedReason(PremiseResult result) {
+    SourceLocation location = result.location().orElseThrow();
+    String line = location.line() == 0 ? "" : ":" + location.line();
+    return "%s (%s%s)".formatted(result.reason(), location.fileWithPrefix(prefix), line);
   }
 
   private String exemptTopics() {
@@ -137,13 +177,10 @@ public final class ProofText {
         .findFirst();
   }
 
-  /**
-   * Returns how many failures the cluster tolerates, or empty if unknown. Only writes and
-   * durability are checked, because any failure that stops reads or the quorum also stops writes.
-   */
+  /** Returns how many failures the cluster tolerates, or empty if unknown. */
   private OptionalInt toleratedFailures(FailureType failure) {
     int least = Integer.MAX_VALUE;
-    for (Capability promise : List.of(Capability.WRITES, Capability.DURABILITY)) {
+    for (Capability promise : Proof.SUMMARIZED) {
       Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
       if (smallest.isEmpty()) {
         return OptionalInt.empty();

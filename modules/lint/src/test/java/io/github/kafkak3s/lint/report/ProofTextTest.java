@@ -3,10 +3,13 @@ package io.github.kafkak3s.lint.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.kafkak3s.core.diagnostics.SourceLocation;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.K3sDependencies;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.Premises;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.nodes.Readiness;
@@ -67,6 +70,7 @@ class ProofTextTest {
         K3sDependencies.UNKNOWN,
         Optional.empty(),
         Optional.empty(),
+        new Premises(List.of()),
         Optional.empty(),
         breaks);
   }
@@ -106,7 +110,9 @@ class ProofTextTest {
         Map.of(),
         K3sDependencies.UNKNOWN,
         Optional.empty(),
-        Optional.of("does not start (KK5001, KK5008)"),
+        Optional.empty(),
+        new Premises(List.of(Premise.WORKING_CLUSTER.refuted(
+            "does not start (KK5001, KK5008)", SourceLocation.ofFile("f.yaml")))),
         Optional.empty(),
         Map.of());
     assertEquals(
@@ -117,7 +123,8 @@ class ProofTextTest {
 
   @Test
   void countsPodsWhoseRolesAreUnknown() {
-    String gap = ": lint cannot tell which failures it survives, because why";
+    String gap =
+        ": lint cannot tell which failures it survives, because why (f.yaml:7). The proof requires that the settings of every Kafka node are known";
     assertEquals("k (1 pod)" + gap, headlineWithUnknownRoles(0, 0, 1));
     assertEquals(
         "k (3 brokers, 0 controllers, 2 pods of unknown role)" + gap,
@@ -139,6 +146,7 @@ class ProofTextTest {
             K3sDependencies.UNKNOWN,
             Optional.empty(),
             Optional.empty(),
+            SampleReports.unknown(Premise.KNOWN_NODES, "why"),
             Optional.of("why"),
             Map.of()))
         .get(0);
@@ -175,7 +183,7 @@ class ProofTextTest {
     List<String> lines =
         ProofText.lines(SampleReports.withEveryKindOfFinding().proofs().get(0));
     assertEquals(
-        "kafka/k (2 brokers, 1 controller): lint cannot tell which failures it survives. The finding KK1015 gives the reason",
+        "kafka/k (2 brokers, 1 controller): lint cannot tell which failures it survives, because the script is unknown (f.yaml:7). The proof requires that the command that formats an empty disk is known",
         lines.get(0));
     assertTrue(
         lines.contains("  writes stop while an update restarts k-0 (__consumer_offsets)"),
@@ -190,7 +198,7 @@ class ProofTextTest {
     assertTrue(
         lines
             .get(0)
-            .endsWith(": lint cannot tell which failures it survives, because no broker is known"),
+            .contains(": lint cannot tell which failures it survives, because no broker is known"),
         lines.get(0));
     assertTrue(
         proofs.stream()

@@ -24,6 +24,8 @@ import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.K3sDependencies;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.Premises;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.LintContext;
@@ -32,6 +34,7 @@ import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.files.ManifestSource;
 import io.github.kafkak3s.manifests.nodes.Readiness;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
@@ -161,7 +164,8 @@ final class SampleReports {
             Map.of(),
             K3sDependencies.UNKNOWN,
             Optional.empty(),
-            Optional.empty(),
+            Optional.of(Duration.ofSeconds(13)),
+            unknown(Premise.KNOWN_FORMAT, "the script is unknown"),
             Optional.empty(),
             breaks),
         new Proof(
@@ -178,7 +182,12 @@ final class SampleReports {
             K3sDependencies.UNKNOWN,
             Optional.empty(),
             Optional.empty(),
+            unknown(Premise.KNOWN_NODES, "no broker is known"),
             Optional.of("no broker is known"),
             new EnumMap<>(Capability.class)));
+  }
+
+  static Premises unknown(Premise premise, String reason) {
+    return new Premises(List.of(premise.unknown(reason, new SourceLocation("f.yaml", 7, 3, ""))));
   }
 }

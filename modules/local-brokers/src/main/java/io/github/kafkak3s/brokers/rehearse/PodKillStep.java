@@ -5,6 +5,7 @@ import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
 import io.github.kafkak3s.brokers.rehearse.TimelineRecorder.Replicas;
+import io.github.kafkak3s.lint.proof.Failover;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,16 +56,7 @@ final class PodKillStep implements StepRunner {
     this.disks = disks;
     this.sets = sets;
     this.next = nextStepPods;
-    this.timeouts = longestConfiguredTimeout("broker.session.timeout.ms")
-        + longestConfiguredTimeout("controller.quorum.fetch.timeout.ms")
-        + 2 * longestConfiguredTimeout("controller.quorum.election.timeout.ms");
-  }
-
-  private long longestConfiguredTimeout(String option) {
-    return context.cluster().nodes().stream()
-        .mapToLong(node -> node.declaredConfig().toBrokerConfigWithDefaults().longValue(option))
-        .max()
-        .orElseThrow();
+    this.timeouts = new Failover(context.cluster()).estimatedPause().toMillis();
   }
 
   @Override

@@ -115,6 +115,11 @@ public record LogDirectory(
     return path.endsWith(UNKNOWN_SUBDIRECTORY);
   }
 
+  /** Returns whether only {@code metadata.log.dir} names this directory. */
+  public boolean isMetadataDirectory() {
+    return property.name().equals("metadata.log.dir");
+  }
+
   public boolean isVolumeRoot() {
     return mount.isPresent()
         && mount.get().path().equals(path)

@@ -204,12 +204,9 @@ public final class ImportTask {
 
   /** Returns the capabilities that a bundle is proved to keep when one Kubernetes node fails. */
   private static Set<Capability> survivingOneNode(ManifestModel bundle) {
-    Proof proof = Proof.of(bundle, bundle.clusters().get(0), Optional.empty());
+    Proof proof = Proof.of(bundle, bundle.clusters().get(0));
     return Stream.of(Capability.values())
-        .filter(capability -> proof
-            .smallestFailure(capability, FailureType.NODE)
-            .filter(failure -> failure.toleratedFailures() >= 1)
-            .isPresent())
+        .filter(capability -> proof.survives(capability, FailureType.NODE, 1))
         .collect(Collectors.toSet());
   }
 

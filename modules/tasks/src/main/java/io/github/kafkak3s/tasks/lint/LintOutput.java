@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks.lint;
 
+import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.YamlLimits;
 import io.github.kafkak3s.lint.LintReport;
@@ -124,12 +125,13 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, ManifestF
       int end = isAlone ? -1 : proof.file().lastIndexOf('/');
       String where = end < 0 ? "" : prefix + proof.file().substring(0, end) + ": ";
       String condition = ProofText.headlineCaveat(proof);
-      List<String> lines = ProofText.lines(proof);
+      List<String> lines = ProofText.lines(proof, prefix);
       String first = Texts.escapeInvisible(where) + lines.get(0);
       // A Kustomize overlay and its base can produce the same availability proof, so print each
       // proof only once.
       if (printed.add(first)) {
-        log.info(first + (printed.add(condition) ? condition : ""));
+        Severity severity = proof.findUnmetPremise().isPresent() ? Severity.WARNING : Severity.INFO;
+        Console.logAtSeverity(log, severity, first + (printed.add(condition) ? condition : ""));
         lines.subList(1, options.details() ? lines.size() : 1).forEach(log::info);
       }
     }

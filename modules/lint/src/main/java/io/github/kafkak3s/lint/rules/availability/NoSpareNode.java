@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
  * failure needs more nodes than pods.
  */
 public final class NoSpareNode implements LintRule {
+  /** Follows every help text that lets pods share a Kubernetes node. */
+  static final String SHARING_COST =
+      ". The cluster may then not survive the loss of a node, and a guarantee that it does fails (KK3508)";
+
   private static final String REQUIRED_TERMS_FIELD =
       "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -96,6 +100,7 @@ public final class NoSpareNode implements LintRule {
                     + (bundle.context().isGenerated()
                         ? "set spread: preferred on these pools"
                         : "make the anti-affinity preferred instead of required")
+                    + SHARING_COST
                     + sharingWarning
                 : areBound
                     ? "no change is needed, because node-local volumes keep the pods on their nodes anyway"

@@ -70,6 +70,7 @@ record ReservedVolumeCheck(Reporter reporter) {
                 + (reporter.bundle().context().isGenerated()
                     ? "set spread: preferred on the pool"
                     : "make the anti-affinity preferred")
+                + NoSpareNode.SHARING_COST
                 + PinnedPodDrainCheck.SHARING_WARNING));
   }
 

@@ -3,6 +3,7 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.core.kafka.Voter;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.proof.VoterProblems;
 import io.github.kafkak3s.manifests.dns.HostSyntax;
 import io.github.kafkak3s.manifests.dns.ResolvedHost;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
@@ -17,10 +18,13 @@ public final class RelativeVoterHost implements ClusterRule {
     if (voters.isEmpty()) {
       return;
     }
+    VoterProblems problems = new VoterProblems(reporter.bundle(), cluster);
     for (Voter voter : voters.get().voters()) {
       String host = voter.host();
       ResolvedHost resolved = reporter.bundle().resolve(host, cluster);
-      if (isRelative(resolved)) {
+      // The full form of a shared address is just as wrong, and KK2102 names the right host.
+      if (isRelative(resolved)
+          && problems.findSharedAddress(voter, voters.get()).isEmpty()) {
         reporter
             .at(
                 voters.get().property().valueLocation(),

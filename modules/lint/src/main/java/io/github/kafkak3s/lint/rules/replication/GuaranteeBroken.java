@@ -7,6 +7,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.proof.AffectedComponent;
 import io.github.kafkak3s.lint.proof.FailureType;
 import io.github.kafkak3s.lint.proof.MinimalFailure;
+import io.github.kafkak3s.lint.proof.PlacementProof;
+import io.github.kafkak3s.lint.proof.PowerCut;
+import io.github.kafkak3s.lint.proof.Premise;
+import io.github.kafkak3s.lint.proof.PremiseResult;
 import io.github.kafkak3s.lint.proof.Proof;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
@@ -15,6 +19,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * KK3508: checks the guarantees in kafka.yaml against the failures that the cluster is proven to
@@ -32,7 +37,7 @@ public final class GuaranteeBroken implements LintRule {
       if (cluster.usesZooKeeper()) {
         continue;
       }
-      Proof proof = Proof.of(bundle, cluster, Optional.empty());
+      Proof proof = Proof.of(bundle, cluster);
       for (AvailabilityGuarantee guarantee : guarantees) {
         if (guarantee.domain() == FailureDomain.POWER) {
           checkPowerCut(guarantee, proof, reporter);
@@ -45,71 +50,122 @@ public final class GuaranteeBroken implements LintRule {
 
   private static void checkPowerCut(
       AvailabilityGuarantee guarantee, Proof proof, Reporter reporter) {
-    String field = guarantee.fieldPath();
-    if (proof.powerCut().isEmpty()) {
-      String reason = proof
-          .unprovableReason()
-          .orElse("a flush setting is unknown, or a disk is not persistent");
+    String claim = guarantee.fieldPath() + " is true, but ";
+    Optional<PowerCut.Loss> loss = proof.powerCut().flatMap(PowerCut::loss);
+    Optional<PremiseResult> refuted = Stream.of(Premise.LASTING_DISKS, Premise.REPLICATED_COMMITS)
+        .map(proof.premises()::resultOf)
+        .filter(result -> result.status() == PremiseResult.Status.REFUTED)
+        .findFirst();
+    if (loss.isPresent()) {
       reporter
-          .at(guarantee.location(), field + " cannot be verified, because " + reason)
-          .severity(WARNING)
-          .consequence("the guarantee may or may not hold")
-          .help("make this change in kafka.yaml itself, or remove the guarantee");
-      return;
+          .at(guarantee.location(), claim + loss.get().describe())
+          .consequence("Kafka acknowledges records before they are on disk")
+          .help("set " + loss.get().setting() + ": 1");
+    } else if (refuted.isPresent()) {
+      reportRefutedPremise(guarantee, claim, refuted.get(), reporter);
+    } else if (proof.powerCut().isEmpty()) {
+      reportUnverified(
+          guarantee,
+          proof
+              .unprovableReason()
+              .orElse("a flush setting is unknown, or a disk is not persistent"),
+          reporter);
     }
-    proof
-        .powerCut()
-        .get()
-        .loss()
-        .ifPresent(loss -> reporter
-            .at(guarantee.location(), field + " is true, but " + loss.describe())
-            .consequence("Kafka acknowledges records before they are on disk")
-            .help("set " + loss.setting() + ": 1"));
   }
 
   private static void checkGuarantee(
       AvailabilityGuarantee guarantee, KafkaCluster cluster, Proof proof, Reporter reporter) {
-    FailureType failure = FailureType.of(guarantee);
-    Optional<MinimalFailure> smallest = proof.smallestFailure(guarantee.capability(), failure);
-    if (smallest.isEmpty()) {
+    Capability capability = guarantee.capability();
+    FailureType type = FailureType.of(guarantee);
+    int failures = guarantee.toleratedFailures();
+    String claim = "%s promises to tolerate %s %s %s, but "
+        .formatted(
+            guarantee.fieldPath(),
+            failures,
+            guarantee.domain().displayName(),
+            failures == 1 ? "failure" : "failures");
+    PlacementProof placements = new PlacementProof(reporter.bundle(), cluster);
+    Optional<MinimalFailure> exact = proof.smallestFailure(capability, type);
+    Optional<MinimalFailure> worst =
+        exact.or(() -> placements.findAllowedFailure(capability, type));
+    // Wherever the pods run, each one fails with one node or zone.
+    FailureType counted = worst.isPresent() ? type : FailureType.POD;
+    Optional<MinimalFailure> breaking = worst
+        .or(() -> proof.smallestFailure(capability, FailureType.POD))
+        .filter(smallest -> smallest.toleratedFailures() < failures);
+    if (breaking.isPresent()) {
+      AffectedComponent cause = breaking.get().cause();
       reporter
-          .at(
-              guarantee.location(),
-              guarantee.fieldPath() + " cannot be verified, because "
-                  + describeWhyUnprovable(guarantee, proof))
-          .severity(WARNING)
-          .consequence("the guarantee may or may not hold")
+          .at(guarantee.location(), claim + breaking.get().describe(capability, counted))
+          .consequence(describeConsequence(capability, cause))
+          .help(new GuaranteeHelp(guarantee, cause, proof, cluster, reporter.bundle()).text());
+      return;
+    }
+    Optional<PremiseResult> unmet = findUnmetPremise(capability, proof);
+    if (unmet.isPresent() && failures > 0 && unmet.get().status() == PremiseResult.Status.REFUTED) {
+      reportRefutedPremise(guarantee, claim, unmet.get(), reporter);
+    } else if (unmet.isPresent() && (failures > 0 || exact.isEmpty())) {
+      reportUnverified(guarantee, unmet.get().reason(), reporter)
+          .related(unmet.get().location().orElseThrow(), "the value that lint cannot read");
+    } else if (exact.isEmpty() && !placements.alwaysSurvives(capability, type, failures)) {
+      reportUnverified(
+              guarantee,
+              "lint cannot tell which pods can share a " + guarantee.domain().displayName(),
+              reporter)
           .help(
-              proof.unprovableReason().isEmpty()
-                  ? guarantee.domain() == FailureDomain.NODE
-                      ? "set spread: required for every pool, or declare the nodes under "
-                          + "target.nodes"
-                      : "set a zone for every pool, or declare the nodes with their zones under "
-                          + "target.nodes"
-                  : "make this change in kafka.yaml itself, or remove the guarantee");
-    } else if (smallest.get().toleratedFailures() < guarantee.toleratedFailures()) {
-      reporter
-          .at(
-              guarantee.location(),
-              "%s promises to tolerate %s %s %s, but "
-                      .formatted(
-                          guarantee.fieldPath(),
-                          guarantee.toleratedFailures(),
-                          guarantee.domain().displayName(),
-                          guarantee.toleratedFailures() == 1 ? "failure" : "failures")
-                  + proof.describeFailure(guarantee.capability(), failure))
-          .consequence(
-              describeConsequence(guarantee.capability(), smallest.get().cause()))
-          .help(new GuaranteeHelp(
-                  guarantee, smallest.get().cause(), proof, cluster, reporter.bundle())
-              .text());
+              guarantee.domain() == FailureDomain.NODE
+                  ? "set spread: required for every pool, or declare the nodes under target.nodes"
+                  : "set a zone for every pool, or declare the nodes with their zones under target.nodes");
     }
   }
 
-  private static String describeWhyUnprovable(AvailabilityGuarantee guarantee, Proof proof) {
-    return proof
-        .unprovableReason()
-        .orElse("pods may share a " + guarantee.domain().displayName());
+  /**
+   * A guarantee counts the disks of the failed nodes as lost anyway, so it does not need lasting
+   * disks. Other rules report those.
+   */
+  private static Optional<PremiseResult> findUnmetPremise(Capability capability, Proof proof) {
+    return proof.premises().neededBy(List.of(capability)).stream()
+        .filter(result -> result.isUnmet() && result.premise() != Premise.LASTING_DISKS)
+        .findFirst();
+  }
+
+  private static Reporter.FindingBuilder reportUnverified(
+      AvailabilityGuarantee guarantee, String reason, Reporter reporter) {
+    return reporter
+        .at(guarantee.location(), guarantee.fieldPath() + " cannot be verified, because " + reason)
+        .severity(WARNING)
+        .consequence("the guarantee may or may not hold")
+        .help("make this change in kafka.yaml itself, or remove the guarantee");
+  }
+
+  private static void reportRefutedPremise(
+      AvailabilityGuarantee guarantee, String claim, PremiseResult result, Reporter reporter) {
+    Reporter.FindingBuilder finding = reporter
+        .at(guarantee.location(), claim + result.reason())
+        .related(result.location().orElseThrow(), "the cause");
+    switch (result.premise()) {
+      case TIMELY_FAILOVER ->
+        finding
+            .consequence(
+                "a default producer gives up after two minutes (delivery.timeout.ms), so its writes fail")
+            .help(
+                "lower this setting under spec.config, or remove it. The default timeouts add up to 13 seconds");
+      case REPLICATED_COMMITS ->
+        finding
+            .consequence(
+                "if that broker fails, its consumer groups return to older offsets and process records again")
+            .help(
+                "remove offsets.commit.required.acks. Commits then wait for all in-sync replicas");
+      case LASTING_DISKS ->
+        finding
+            .consequence("the pods start without their records")
+            .help("keep the log directories on persistent volumes (docs/replace-a-disk.md)")
+            .movesData();
+      default ->
+        finding
+            .consequence("the guarantee requires that " + result.premise().statement())
+            .help("remove the patch that changes this address");
+    }
   }
 
   private static String describeConsequence(Capability promise, AffectedComponent cause) {

@@ -75,22 +75,35 @@ record GuaranteeHelp(
   private boolean meetsAllGuarantees(TopicProofs topics, ReplicaSettings settings) {
     return bundle.context().guarantees().stream()
         .filter(each -> each.domain() != FailureDomain.POWER)
-        .filter(each ->
-            proof.smallestFailure(each.capability(), FailureType.of(each)).isPresent())
+        .filter(each -> each.equals(guarantee)
+            || proof.smallestFailure(each.capability(), FailureType.of(each)).isPresent())
         .allMatch(each -> topics.wouldSurvive(
             settings, each.capability(), FailureType.of(each), each.toleratedFailures()));
   }
 
   private String quorumHelp() {
-    if (guarantee.capability() == Capability.DURABILITY) {
+    boolean isCausedByPlacement = proof
+        .smallestFailure(guarantee.capability(), FailureType.POD)
+        .filter(pods -> pods.toleratedFailures() >= guarantee.toleratedFailures())
+        .isPresent();
+    if (guarantee.capability() == Capability.DURABILITY && !isCausedByPlacement) {
       return "set bootstrap: false once the cluster has formed";
     }
     int needed = 2 * guarantee.toleratedFailures() + 1;
-    String domain = guarantee.domain().displayName();
-    return proof.controllers() < needed
-        ? "run %s controllers, each on its own %s".formatted(needed, domain)
-        : "spread the controllers over at least %s %ss, with the same number in each"
-            .formatted(needed, domain);
+    if (proof.controllers() < needed) {
+      return "run %s controllers, each on its own %s"
+          .formatted(needed, guarantee.domain().displayName());
+    }
+    return placementHelp("controllers", needed);
+  }
+
+  private String placementHelp(String pods, int domains) {
+    if (guarantee.domain() == FailureDomain.NODE) {
+      return "set spread: required on every pool of %s, and provide a Kubernetes node for each of their pods. If pods must share nodes, lower the guarantee"
+          .formatted(pods);
+    }
+    return "spread the %s evenly over at least %s zones. Set the zone of each pool, or declare the nodes with their zones under target.nodes"
+        .formatted(pods, domains);
   }
 
   /** Returns the help if no settings suffice on the brokers as they are placed. */
@@ -114,10 +127,7 @@ record GuaranteeHelp(
     if (!edits.isEmpty() && proof.brokers() < factor) {
       return "run at least %s brokers, and raise %s".formatted(factor, String.join(" and ", edits));
     }
-    String placement = guarantee.domain() == FailureDomain.NODE
-        ? "set spread: required to keep the brokers on different nodes"
-        : "spread the brokers over %s zones, and set the zone of each pool"
-            .formatted(Math.max(factor, cause.replicas()));
+    String placement = placementHelp("brokers", Math.max(factor, cause.replicas()));
     return edits.isEmpty() ? placement : placement + ". Also raise " + String.join(" and ", edits);
   }
 

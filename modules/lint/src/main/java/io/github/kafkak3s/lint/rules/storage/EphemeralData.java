@@ -47,8 +47,7 @@ public final class EphemeralData implements ClusterRule {
       for (LogDirectory directory : broker.logDirectories()) {
         // Skip the metadata log directory unless the cluster has a single node: a broker can
         // restore its metadata log from the controllers, and KK6010 reports that directory.
-        boolean holdsData =
-            cluster.isSingleNode() || !LogDirOutsideVolume.isMetadataLogDirectory(directory);
+        boolean holdsData = cluster.isSingleNode() || !directory.isMetadataDirectory();
         if (holdsData && !directory.isOnPersistentVolume()) {
           reportEphemeralBrokerData(reporter, cluster, broker, directory);
         }
@@ -209,9 +208,7 @@ public final class EphemeralData implements ClusterRule {
   }
 
   private static String propertyNameOf(LogDirectory directory) {
-    return LogDirOutsideVolume.isMetadataLogDirectory(directory)
-        ? directory.property().name()
-        : "log.dirs";
+    return directory.isMetadataDirectory() ? directory.property().name() : "log.dirs";
   }
 
   /**

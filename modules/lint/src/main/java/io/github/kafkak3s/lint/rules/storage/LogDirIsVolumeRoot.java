@@ -6,6 +6,7 @@ import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
+import io.github.kafkak3s.manifests.NetworkVolume;
 import io.github.kafkak3s.manifests.files.ManifestSet;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
@@ -56,7 +57,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
       boolean isEmpty =
           directory.storageClass().isPresent() && storageClass.createsWorldWritableDirectories()
               || fsType(storageClass).equals("xfs")
-              || NetworkFilesystem.findNetworkVolume(set, node, directory).isPresent();
+              || NetworkVolume.of(set, node, directory).isPresent();
       if (directory.isOnPvc()
           && directory.isVolumeRoot()
           && !isEmpty

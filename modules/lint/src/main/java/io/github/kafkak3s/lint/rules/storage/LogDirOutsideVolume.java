@@ -21,7 +21,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
               .shadowingImageVolume()
               .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
           checkMountsInside(reporter, node, directory);
-        } else if (!isVoter && isMetadataLogDirectory(directory)) {
+        } else if (!isVoter && directory.isMetadataDirectory()) {
           reportEphemeralMetadataDirectory(reporter, node, directory);
         }
       }
@@ -48,11 +48,6 @@ public final class LogDirOutsideVolume implements ClusterRule {
             .about(mount.path());
       }
     }
-  }
-
-  /** Returns whether a directory is used only as {@code metadata.log.dir}. */
-  static boolean isMetadataLogDirectory(LogDirectory directory) {
-    return directory.property().name().equals("metadata.log.dir");
   }
 
   private static void reportHiddenByImageVolume(
