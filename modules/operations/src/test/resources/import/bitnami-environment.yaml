@@ -18,7 +18,7 @@ spec:
   # In the node pool, also set runAsUser: 1001 and storage.logDir: data.
   # The StorageClass of the brokers was the default class and is now local-path.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     kafka:
       replicas: 3
@@ -63,7 +63,7 @@ spec:
 #>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r4 was replaced, because it gets no more updates (KK4013).

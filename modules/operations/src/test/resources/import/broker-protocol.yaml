@@ -18,7 +18,7 @@ spec:
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     broker: {replicas: 3, storage: {size: 20Gi}}
   restarter: true
@@ -69,7 +69,7 @@ spec:
 #>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The listener SASL_PLAINTEXT was internal (port 9093, SASL_PLAINTEXT, PLAIN) and is now removed.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The cluster gets a new id, because two clusters must not share the id kq3Zb1T1QTmLxbkqVwGYcw (KK2111).

@@ -22,7 +22,7 @@ spec:
   # The memory limit of the brokers was not set and is now 1Gi.
   # The heap size of the brokers was not set and is now 512Mi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     controller: {replicas: 3, runAsUser: 1001, storage: {size: 8Gi, logDir: data}}
   restarter: true
@@ -81,7 +81,7 @@ spec:
 #>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
 #>   - The heap size of the brokers was not set and is now 512Mi.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, SASL_PLAINTEXT, PLAIN) and is now removed.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image docker.io/bitnamilegacy/kafka:3.9.0-debian-12-r12 was replaced, because it gets no more updates (KK4013).

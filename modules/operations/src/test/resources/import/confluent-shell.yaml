@@ -18,7 +18,7 @@ spec:
   # The memory request of the brokers was not set and is now 1Gi.
   # The memory limit of the brokers was not set and is now 1Gi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     kafka: {replicas: 3, firstNodeId: 1, storage: {size: 10Gi}}
   restarter: true
@@ -65,7 +65,7 @@ spec:
 #>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The memory request of the brokers was not set and is now 1Gi.
 #>   - The memory limit of the brokers was not set and is now 1Gi.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The cluster gets a new id, because two clusters must not share the id 6PMpHYL9QkeyXRj9Nrp4KA (KK2111).
 #>   - The image docker.io/confluentinc/cp-kafka:7.6.1 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).

@@ -12,7 +12,7 @@ spec:
   bootstrap: false
   # The StorageClass of the brokers was the default class and is now local-path.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     test-kafka-lite:
       replicas: 3
@@ -58,7 +58,7 @@ spec:
 #>   - log.segment.delete.delay.ms was 60000 and is now 10000.
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The listener INTERNAL was internal (port 9094, PLAINTEXT) and is now removed.
 #>   - Fields that were not imported from StatefulSet test-kafka-lite: affinity.podAntiAffinity, securityContext, serviceAccountName, enableServiceLinks, initContainers[kafka-init], containers[kafka].command, containers[kafka].args, containers[kafka].livenessProbe, containers[kafka].readinessProbe, volumes[config].
 #>   - Fields that were not imported from PodDisruptionBudget test-kafka-lite: maxUnavailable.

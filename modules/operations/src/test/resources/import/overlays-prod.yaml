@@ -17,7 +17,7 @@ spec:
   # The CPU request of the brokers was not set and is now 500m.
   # The heap size of the brokers was not set and is now 1Gi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     broker:
       replicas: 3
@@ -66,7 +66,7 @@ spec:
 #>   - The StorageClass of the brokers was not in use or unknown and is now local-path.
 #>   - The CPU request of the brokers was not set and is now 500m.
 #>   - The heap size of the brokers was not set and is now 1Gi.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The cluster gets a new id, because two clusters must not share the id 5L6g3nShT-eMCtK--X86sw (KK2111).
 #>   - Fields that were not imported from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].

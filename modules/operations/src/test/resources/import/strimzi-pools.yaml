@@ -14,14 +14,14 @@ spec:
     create: false
   bootstrap: false
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   # The StorageClass of the controllers was the default class and is now local-path.
   # The CPU request of the controllers was not set and is now 500m.
   # The memory request of the controllers was not set and is now 512Mi.
   # The memory limit of the controllers was not set and is now 512Mi.
   # The heap size of the controllers was not set and is now 256Mi.
   # The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     controller:
       roles: [controller]
@@ -101,12 +101,12 @@ spec:
 #>   - max.connections.per.ip was 2147483647 and is now 1800.
 #>   - message.max.bytes was 10MB and is now 1048588 (KK0003).
 #>   - unclean.leader.election.enable was true and is now false (KK3014).
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The StorageClass of the controllers was the default class and is now local-path.
 #>   - The CPU request of the controllers was not set and is now 500m.
 #>   - The memory request of the controllers was not set and is now 512Mi.
 #>   - The memory limit of the controllers was not set and is now 512Mi.
 #>   - The heap size of the controllers was not set and is now 256Mi.
-#>   - The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The controllers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - Fields that were not imported from Kafka orders: kafkaExporter.

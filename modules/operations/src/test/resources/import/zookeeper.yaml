@@ -19,7 +19,7 @@ spec:
   # The StorageClass of the brokers was the default class and is now local-path.
   # The memory limit of the brokers was not set and is now 2Gi.
   # The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a
-  # node, which can block its drain, set spread: preferred.
+  # node, which can block its drain and breaks the guarantees, set spread: preferred.
   nodePools:
     kafka:
       replicas: 3
@@ -74,7 +74,7 @@ spec:
 #>   - The number of known KRaft controllers was 0 and is now 3.
 #>   - The StorageClass of the brokers was the default class and is now local-path.
 #>   - The memory limit of the brokers was not set and is now 2Gi.
-#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred.
+#>   - The brokers now need 3 Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred.
 #>   - The bundle has no Namespace, because its Pod Security level could reject the pods that already run there. For a new namespace, set namespace.create: true.
 #>   - The image confluentinc/cp-kafka:7.3.2 was replaced, because its release is not supported. The nearest supported release is 3.9.2 (KK0005).
 #>   - Fields that were not imported from StatefulSet kafka: containers[k8skafka].command, containers[k8skafka].readinessProbe.

@@ -112,7 +112,7 @@ record ScalingTransitions(IndexedBundle before, IndexedBundle after, BreakingCha
     List<String> promoted = controllersThatBecomeBrokers();
     String keep = "Keep the old brokers in spec.nodePools, and add ";
     String spread =
-        ". Set \"spread: preferred\" on both pools, unless each broker has its own Kubernetes node";
+        ". Set \"spread: preferred\" on both pools, unless each broker has its own Kubernetes node. Shared nodes break the guarantees about node failures, so lower those until the last step";
     if (!promoted.isEmpty()) {
       steps.add(
           keep + "the broker role to " + BrokerTransitions.joinAbbreviated(promoted) + spread);

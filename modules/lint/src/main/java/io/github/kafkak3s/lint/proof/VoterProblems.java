@@ -150,6 +150,11 @@ public final class VoterProblems {
         : findSharedAddress(voter, voters);
   }
 
+  public boolean listsEachControllerOnce(Voters voters) {
+    return voters.ids().equals(controllers.keySet())
+        && voters.voters().size() == controllers.size();
+  }
+
   /** Describes how a voter's address also leads to another controller, if it does. */
   public Optional<String> findSharedAddress(Voter voter, Voters voters) {
     Optional<PeerAddress> address = addressOf(voter);

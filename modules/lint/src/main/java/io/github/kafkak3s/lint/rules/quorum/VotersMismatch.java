@@ -114,6 +114,7 @@ public final class VotersMismatch implements ClusterRule {
           .help(
               "list each controller once as a voter, in the form <node id>@<host>:<controller listener port>");
       voters.voters().stream()
+          .filter(voter -> problems.listsEachControllerOnce(voters))
           .filter(voter -> problems.findSharedAddress(voter, voters).isPresent())
           .findFirst()
           .ifPresent(voter -> report

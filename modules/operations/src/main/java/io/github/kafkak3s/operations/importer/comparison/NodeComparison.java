@@ -91,7 +91,7 @@ final class NodeComparison {
       differences.add(new Difference(
           Harm.OTHER,
           POOLS,
-          "The %s now need %s Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain, set spread: preferred"
+          "The %s now need %s Kubernetes nodes, because of their anti-affinity. To let them share a node, which can block its drain and breaks the guarantees, set spread: preferred"
               .formatted(role, after.size())));
     }
   }
