@@ -37,8 +37,17 @@ public final class Tmpfs implements AutoCloseable {
   }
 
   public void resizeAll(int mebibytes) throws IOException {
+    remountAll("size=" + mebibytes + "m");
+  }
+
+  /** Sets the number of inodes. With 0, a disk has no limit and reports no inodes, like btrfs. */
+  public void limitInodes(int count) throws IOException {
+    remountAll("nr_inodes=" + count);
+  }
+
+  private void remountAll(String option) throws IOException {
     for (Path directory : mountPoints) {
-      run("mount", "-o", "remount,size=" + mebibytes + "m", directory.toString());
+      run("mount", "-o", "remount," + option, directory.toString());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.space;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
@@ -12,6 +13,7 @@ import io.github.kafkak3s.loopback.Reproduces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -22,6 +24,7 @@ class FullDiskStartAllReleasesTest {
   private static final String POD = "kafka-0";
   private static final String TOPIC = "orders";
   private static final int RECORDS = 100;
+  private static final int INODES = 2000;
   private static final String TRUNCATION = "Corruption found in segment 0, truncating to offset 0";
   private static final String KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
@@ -66,10 +69,48 @@ class FullDiskStartAllReleasesTest {
       leaveFree(cluster, 64);
       assertEquals(0, runCheck(cluster));
 
-      GeneratedCluster.awaitReady(cluster.node(POD).start());
-      assertEquals(RECORDS, connect(cluster).consume(TOPIC, "billing", RECORDS));
-      cluster.node(POD).kill();
+      assertStartsWithAllRecords(cluster);
     }
+  }
+
+  @Reproduces({})
+  void checkKeepsAllRecordsUntilThereAreFreeInodes(String release) throws Exception {
+    try (GeneratedCluster cluster = GeneratedCluster.of(release, KAFKA_YAML.formatted(release));
+        Tmpfs disk = new Tmpfs()) {
+      writeRecordsAndKill(cluster, disk);
+      disk.limitInodes(INODES);
+      List<Path> files = useUpInodes(cluster.volumeDirectory(POD));
+
+      assertEquals(1, runCheck(cluster));
+      // The broker starts with the fewest inodes that the check accepts.
+      for (Path file : files.subList(0, INODES / 10 - 1)) {
+        Files.delete(file);
+      }
+      assertEquals(1, runCheck(cluster));
+      Files.delete(files.get(files.size() - 1));
+      assertEquals(0, runCheck(cluster));
+      assertStartsWithAllRecords(cluster);
+
+      disk.limitInodes(0);
+      assertEquals(0, runCheck(cluster));
+    }
+  }
+
+  /** Creates empty files until the disk has no inode left, and returns them. */
+  private static List<Path> useUpInodes(Path volume) {
+    List<Path> files = new ArrayList<>();
+    assertThrows(IOException.class, () -> {
+      for (int i = 0; i < INODES; i++) {
+        files.add(Files.createFile(volume.resolve("empty-" + i)));
+      }
+    });
+    return files;
+  }
+
+  private static void assertStartsWithAllRecords(GeneratedCluster cluster) throws Exception {
+    GeneratedCluster.awaitReady(cluster.node(POD).start());
+    assertEquals(RECORDS, connect(cluster).consume(TOPIC, "billing", RECORDS));
+    cluster.node(POD).kill();
   }
 
   private static void writeRecordsAndKill(GeneratedCluster cluster, Tmpfs disk) throws Exception {
