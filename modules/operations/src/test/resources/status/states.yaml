@@ -24,9 +24,11 @@ format: {state: {waiting: {reason: ErrImagePull, message: 'rpc error: code = Not
 state: Insufficient memory
 unscheduled: '0/3 nodes are available: 3 Insufficient memory. no new claims to deallocate, preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
 changes:
+  PersistentVolumeClaim/*: {status: {phase: Pending}}
   Pod/*: {spec: {containers: [{name: kafka, resources: {requests: {memory: 16Gi}}}]}}
 ---
 state: two nodes for three pods
+changes: {PersistentVolumeClaim/*: {status: {phase: Pending}}}
 at: [kafka-2]
 unscheduled: "0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules. preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod."
 ---
@@ -37,6 +39,7 @@ changes:
   Node/node-3: {spec: {unschedulable: true}}
 ---
 state: taint of the control plane
+changes: {PersistentVolumeClaim/*: {status: {phase: Pending}}}
 unscheduled: "0/3 nodes are available: 3 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: true}. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
 ---
 state: DiskPressure
@@ -1372,9 +1375,11 @@ state: registry without TLS
 format: {image: "registry.lan:5000/kafka:1", state: {waiting: {reason: ErrImagePull, message: 'failed to pull and unpack image "registry.lan:5000/kafka:1": failed to resolve reference "registry.lan:5000/kafka:1": failed to do request: Head "https://registry.lan:5000/v2/kafka/manifests/1": http: server gave HTTP response to HTTPS client'}}}
 ---
 state: too many volumes on the nodes
+changes: {PersistentVolumeClaim/*: {status: {phase: Pending}}}
 unscheduled: "0/3 nodes are available: 3 node(s) exceed max volume count. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."
 ---
 state: no free storage for the volume
+changes: {PersistentVolumeClaim/*: {status: {phase: Pending}}}
 unscheduled: "0/3 nodes are available: 3 node(s) did not have enough free storage. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
 ---
 state: more mapped files than the node allows
@@ -3430,3 +3435,109 @@ kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-20T0
 state: full heap two days ago
 at: [kafka-1]
 kafka: {ready: true, restartCount: 1, state: {running: {startedAt: "2026-12-18T03:00:00Z"}}, lastState: {terminated: {exitCode: 3, reason: Error, finishedAt: "2026-12-18T03:00:00Z"}}}
+---
+state: PVC that was not expanded
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 10Gi}}}, status: {capacity: {storage: 10Gi}}}
+---
+state: PVC whose class forbids expansion
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 10Gi}}}, status: {capacity: {storage: 10Gi}}}
+  StorageClass/longhorn: {kind: StorageClass, metadata: {name: longhorn}}
+---
+state: PVC that is being expanded
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 50Gi}}}, status: {capacity: {storage: 10Gi}, conditions: [{type: Resizing, status: "True", lastTransitionTime: "2026-12-20T18:44:00Z"}]}}
+---
+state: PVC whose expansion hangs
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 50Gi}}}, status: {capacity: {storage: 10Gi}, conditions: [{type: Resizing, status: "True", lastTransitionTime: "2026-12-20T18:10:00Z"}]}}
+---
+state: PVC whose expansion has failed
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 50Gi}}}, status: {capacity: {storage: 10Gi}, conditions: [{type: Resizing, status: "True", lastTransitionTime: "2026-12-20T18:44:00Z"}, {type: ControllerResizeError, status: "True", lastTransitionTime: "2026-12-20T18:44:00Z", message: "the pool is out of space"}]}}
+---
+state: PVC whose file system could not be expanded
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 50Gi}}}, status: {capacity: {storage: 10Gi}}}
+events: [{of: PersistentVolumeClaim/data-kafka-1, reason: VolumeResizeFailed, message: resize2fs failed}]
+---
+state: PVC that waits for a restart
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 50Gi}}}, status: {capacity: {storage: 10Gi}, conditions: [{type: FileSystemResizePending, status: "True", lastTransitionTime: "2026-12-20T18:10:00Z"}]}}
+---
+state: PVC that is larger than its template
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 80Gi}}}, status: {capacity: {storage: 80Gi}}}
+events: [{of: PersistentVolumeClaim/data-kafka-1, reason: VolumeResizeFailed, message: an earlier attempt}]
+---
+state: PVC with the old storage class
+bundle: network-storage
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {storageClassName: local-path}}
+---
+state: larger size that the local disk has
+bundle: smallest
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 2Gi}}}, status: {capacity: {storage: 2Gi}}}
+inspect: {quorum: {leader: 0, voters: [0, 1, 2]}, logDirs: [{broker: 1, disks: [{totalBytes: 42949672960, usableBytes: 41875931136, replicas: {}}]}]}
+---
+state: larger size that the local disk lacks
+bundle: smallest
+changes:
+  PersistentVolumeClaim/data-kafka-1: {spec: {resources: {requests: {storage: 2Gi}}}, status: {capacity: {storage: 2Gi}}}
+inspect: {quorum: {leader: 0, voters: [0, 1, 2]}, logDirs: [{broker: 1, disks: [{totalBytes: 4294967296, usableBytes: 3221225472, replicas: {}}]}]}
+---
+state: all nodes lack memory, and one has the volume
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: 3 Insufficient memory."
+---
+state: tainted server, and a full node with the volume
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: 1 node(s) had untolerated taint {CriticalAddonsOnly: true}, 2 Insufficient cpu."
+---
+state: new nodeSelector that no node with a volume matches
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector."
+---
+state: too many pods on the node with the volume
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: 3 Too many pods."
+---
+state: all nodes lack memory, and the volume is network storage
+at: [kafka-1]
+unscheduled: "0/3 nodes are available: 3 Insufficient memory."
+bundle: network-storage
+changes:
+  PersistentVolume/pvc-2: {kind: PersistentVolume, metadata: {name: pvc-2}, spec: {csi: {driver: driver.longhorn.io}}}
+---
+state: removed controllers that are still voters
+bundle: grown
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2,3,4]\n"
+---
+state: reformat that was left on
+bundle: reformat
+---
+state: removed objects that kubectl apply has kept
+changes:
+  Deployment/kafka-exporter: {kind: Deployment, metadata: {name: kafka-exporter, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
+  NetworkPolicy/kafka: {kind: NetworkPolicy, metadata: {name: kafka, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
+  Service/other-bootstrap: {kind: Service, metadata: {name: other-bootstrap, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: other}}}
+---
+state: removed pool that kubectl apply has kept
+changes:
+  StatefulSet/kafka-more: {kind: StatefulSet, metadata: {name: kafka-more, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
+---
+state: internal topic with an old minimum ISR
+partitions: "Topic: __transaction_state\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=1\n\tTopic: __transaction_state\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\n"
+---
+state: internal topic with too few replicas for the new minimum ISR
+partitions: "Topic: __transaction_state\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=1\n\tTopic: __transaction_state\tPartition: 0\tLeader: 0\tReplicas: 0\tIsr: 0\n"

@@ -4,10 +4,9 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.MIN_ISR_CHANGE
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.NOT_RETROACTIVE;
 
 import io.github.kafkak3s.core.diagnostics.Digits;
+import io.github.kafkak3s.core.kafka.InternalTopicNames;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.provisioner.StateLine.Kind;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,20 +20,10 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
 
   private static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
-  static final Map<String, String> INTERNAL_TOPICS_BY_PREFIX = internalTopicsByPrefix();
-
-  private static Map<String, String> internalTopicsByPrefix() {
-    Map<String, String> topics = new LinkedHashMap<>();
-    topics.put("offsets.topic.", "__consumer_offsets");
-    topics.put("transaction.state.log.", "__transaction_state");
-    topics.put("share.coordinator.state.topic.", "__share_group_state");
-    return topics;
-  }
-
   void checkChanges() {
     new MetadataVersionChanges(before, after, breaking).checkChanges();
 
-    INTERNAL_TOPICS_BY_PREFIX.forEach(this::compareInternalTopic);
+    InternalTopicNames.BY_PROPERTY_PREFIX.forEach(this::compareInternalTopic);
     if (isChanged(PARTITIONS)) {
       breaking.addStep(
           NOT_RETROACTIVE,
@@ -172,8 +161,9 @@ record ImmutableSettings(IndexedBundle before, IndexedBundle after, BreakingChan
   private static String settingValue(IndexedBundle facts, String option) {
     // Bundles set the replication of internal topics explicitly, so fall back to Kafka's default
     // only for their partition count and segment size.
-    boolean hasDefault = INTERNAL_TOPICS_BY_PREFIX.keySet().stream().anyMatch(option::startsWith)
-        && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
+    boolean hasDefault =
+        InternalTopicNames.BY_PROPERTY_PREFIX.keySet().stream().anyMatch(option::startsWith)
+            && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
     return facts.explicitSetting(option, hasDefault ? facts.defaultOf(option) : "");
   }
 }

@@ -4,6 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.REPLICATION_CH
 
 import io.github.kafkak3s.core.diagnostics.Digits;
 import io.github.kafkak3s.core.diagnostics.Texts;
+import io.github.kafkak3s.core.kafka.InternalTopicNames;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.provisioner.StateFile;
 import io.github.kafkak3s.manifests.provisioner.StateLine;
@@ -47,7 +48,7 @@ record ReplicationTransitions(IndexedBundle before, IndexedBundle after, Breakin
 
   private void checkDefaultFactors() {
     Map<String, String> topicsByProperty = new LinkedHashMap<>();
-    ImmutableSettings.INTERNAL_TOPICS_BY_PREFIX.forEach(
+    InternalTopicNames.BY_PROPERTY_PREFIX.forEach(
         (prefix, topic) -> topicsByProperty.put(prefix + "replication.factor", topic));
     topicsByProperty.put(DEFAULT_FACTOR, StateFile.ALL_OTHER_TOPICS);
     Map<Integer, List<String>> grown = new LinkedHashMap<>();

@@ -81,4 +81,15 @@ public enum HostSyntax {
         ? WILDCARD
         : written.equals("1") && address.endsWith("1") ? LOOPBACK : IPV6;
   }
+
+  /**
+   * Returns whether a DNS name in a certificate matches a host. A wildcard matches exactly the
+   * first label (RFC 6125, section 6.4.3).
+   */
+  public static boolean certificateNameMatches(String name, String host) {
+    String bare = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+    int dot = bare.indexOf('.');
+    return name.equals(bare)
+        || name.startsWith("*.") && dot > 0 && name.substring(1).equals(bare.substring(dot));
+  }
 }

@@ -111,6 +111,7 @@ class DataSafetyTest {
             KafkaErrors.TABLE,
             KubeletErrors.TABLE,
             RegistryErrors.TABLE,
+            SchedulerErrors.NODE_STATES,
             SchedulerErrors.TABLE,
             ProbeErrors.TABLE)
         .forEach(table -> found.addAll(causesThatTouchData(table, error)));

@@ -66,6 +66,14 @@ final class ScaledBundles {
           KAFKA_YAML.formatted(
               "restarter: true\n  topics: {t: {partitions: 1}}", EXTRA_BROKER_POOL),
           ""),
+      "network-storage",
+      new Source(THREE_BROKERS_YAML.replace("size: 10Gi", "size: 50Gi, class: longhorn"), ""),
+      "reformat",
+      new Source(
+          KAFKA_YAML.formatted(
+              "agent: false\n  bootstrap: false\n  reformat: [kafka-2]\n  topics: {t: {partitions: 1}}",
+              ""),
+          ""),
       "routed",
       new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
       "broker-added",

@@ -164,6 +164,8 @@ final class SimulatedKubernetes implements ClusterQueries {
 
   private void addPods(K8sObject workload) {
     int replicas = Integer.parseInt(workload.node().textAt("spec", "replicas"));
+    String storageClass =
+        workload.node().textAt("spec", "volumeClaimTemplates", "0", "spec", "storageClassName");
     for (int i = 0; i < replicas; i++) {
       String name = workload.name() + "-" + i;
       Map<String, Object> pod = new TreeMap<>(toMap(workload.node().at("spec", "template")));
@@ -191,7 +193,7 @@ final class SimulatedKubernetes implements ClusterQueries {
       putObject(parseYamlMap("""
           {kind: PersistentVolumeClaim,
            metadata: {name: data-%1$s, annotations: {volume.kubernetes.io/selected-node: node-%2$s}},
-           spec: {storageClassName: local-path, volumeName: pvc-%2$s}, status: {phase: Bound}}""".formatted(name, i + 1)));
+           spec: {storageClassName: '%3$s', volumeName: pvc-%2$s}, status: {phase: Bound}}""".formatted(name, i + 1, storageClass)));
     }
   }
 

@@ -123,6 +123,7 @@ class StatesTest {
           .filter(each -> !each.cause().contains("bootstrap is still true"))
           .filter(
               each -> !each.rule().equals("KK3503") && !each.cause().contains("cannot be drained"))
+          .filter(each -> !each.rule().equals("KK2119"))
           .filter(each -> !each.cause().contains("dropped committed records"))
           .map(each -> state.textAt("state") + ": " + each.cause())
           .forEach(outlived::add);

@@ -97,18 +97,7 @@ public final class CertificateNames implements LintRule {
         || certificate.node().at("spec", "otherNames") != null
         || certificate.node().itemsAt("spec", field).stream()
             .anyMatch(item -> item instanceof YamlScalar name
-                && dnsNameMatchesHost(name.text().toLowerCase(Locale.ROOT), host));
-  }
-
-  /**
-   * Returns whether a DNS name in a certificate matches a host. A wildcard matches exactly the
-   * first label (RFC 6125, section 6.4.3).
-   */
-  private static boolean dnsNameMatchesHost(String name, String host) {
-    String bare = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-    int dot = bare.indexOf('.');
-    return name.equals(bare)
-        || name.startsWith("*.") && dot > 0 && name.substring(1).equals(bare.substring(dot));
+                && HostSyntax.certificateNameMatches(name.text().toLowerCase(Locale.ROOT), host));
   }
 
   /**

@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An error message about a pod, with the facts that its explanation can refer to.
@@ -31,9 +30,6 @@ import java.util.stream.Stream;
  */
 public record ErrorContext(
     StatusContext context, PodState pod, String container, String message, String defaultCause) {
-  private static final Pattern VOLUME_AFFINITY_CONFLICT =
-      Pattern.compile("volume node affinity conflict|PersistentVolume's node affinity");
-
   public ErrorContext(StatusContext context, PodState pod, String container, String message) {
     this(context, pod, container, message, message);
   }
@@ -231,20 +227,6 @@ public record ErrorContext(
         .orElse("");
   }
 
-  /**
-   * Extracts the scheduler's reason for rejecting the Kubernetes node that has the pod's volume.
-   * Ignores the volume affinity conflicts on other nodes.
-   */
-  String extractNonAffinityReason() {
-    return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
-        .filter(each -> !VOLUME_AFFINITY_CONFLICT.matcher(each).find())
-        .map(each ->
-            " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?(had )?", "").replaceFirst("\\.$", "")
-                + ")")
-        .findFirst()
-        .orElse("");
-  }
-
   /** Describes the Secret keys that Kafka reads, either through a config provider or as files. */
   String describeSecretKeys() {
     Map<String, Set<String>> keys = new TreeMap<>();
@@ -269,15 +251,26 @@ public record ErrorContext(
         .collect(Collectors.joining("\n"));
   }
 
+  String smallerRequestAdvice() {
+    return "to make Kafka request less instead, "
+        + advice()
+            .edit("lower the node pool's resource requests and heap size", "lower the requests");
+  }
+
   String describeRequestAndCapacity(String resource) {
-    Optional<Quantity> most = context.nodes().maxAllocatable(resource);
+    return describeRequest(resource, "the largest node", context.nodes().maxAllocatable(resource));
+  }
+
+  /** Returns a sentence to append, which compares the pod's request with a Kubernetes node. */
+  String describeRequest(String resource, String node, Optional<Quantity> allocatable) {
     return pod.object()
         .asWorkload()
         .flatMap(each -> PodResources.computeTotal(each, "requests", resource))
         .flatMap(each -> Quantity.parse(each.largestValueNode().textAt())
             .map(one -> new Quantity(each.amount(), one.form())))
         .map(wanted -> ". A pod requests " + wanted.toCanonicalForm()
-            + most.map(each -> ", and the largest node has " + formatQuantity(each) + " in total")
+            + allocatable
+                .map(each -> ", and " + node + " has " + formatQuantity(each) + " in total")
                 .orElse(""))
         .orElse("");
   }

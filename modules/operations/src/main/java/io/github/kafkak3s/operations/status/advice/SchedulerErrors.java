@@ -7,7 +7,8 @@ import java.util.List;
 /** The reasons for which the scheduler finds no Kubernetes node. */
 public final class SchedulerErrors {
 
-  public static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(List.of(
+  /** The states of Kubernetes nodes, whose advice is the same for every pod. */
+  public static final ErrorTable<ErrorContext> NODE_STATES = new ErrorTable<>(List.of(
       KnownError.of(
           "were unschedulable|node.kubernetes.io/unschedulable",
           (error, match) -> Problem.error(
@@ -23,31 +24,17 @@ public final class SchedulerErrors {
           (error, match) -> Problem.error("The Kubernetes nodes still have the taint"
                   + " node.cloudprovider.kubernetes.io/uninitialized")
               .withHelp("check that K3s is running on the servers, because the K3s cloud controller"
-                  + " removes this taint")),
+                  + " removes this taint"))));
+
+  public static final ErrorTable<ErrorContext> TABLE = new ErrorTable<>(List.of(
       KnownError.of(
-          "volume node affinity conflict|PersistentVolume's node affinity",
-          (error, match) -> Problem.error(error.nodeAsSubject()
-                  + " holds the pod's volume, but the pod cannot be scheduled there"
-                  + error.extractNonAffinityReason())
-              .withHelp(
-                  "check the resources, taints and pods of the node: kubectl describe node "
-                      + error.nodeName(),
-                  "if the node is gone for good, follow docs/replace-a-disk.md")
-              .withRule("KK6011")
-              .withQuotedValues(error.extractNonAffinityReason())
-              .withTraits(Trait.REPLACES_DISK)),
+          TiedPodAdvice.VOLUME_CONFLICT, (error, match) -> new TiedPodAdvice(error).explain()),
       KnownError.of(
           "Insufficient ([a-z0-9./-]+)",
           (error, match) -> Problem.error("No Kubernetes node has enough free " + match.group(1)
                   + error.describeRequestAndCapacity(match.group(1)))
               .withHelp(
-                  "stop other pods, or add a larger Kubernetes node",
-                  "to make Kafka request less instead, "
-                      + error
-                          .advice()
-                          .edit(
-                              "lower the node pool's resource requests and heap size",
-                              "lower the requests"))
+                  "stop other pods, or add a larger Kubernetes node", error.smallerRequestAdvice())
               .withRule("KK7016")
               .withQuotedValues(match.group(1), error.describeRequestAndCapacity(match.group(1)))
               .withTraits(Trait.EDITS_MANIFESTS)),
@@ -120,4 +107,13 @@ public final class SchedulerErrors {
       KnownError.of("", (error, match) -> Problem.error("No Kubernetes node can run the pods"))));
 
   private SchedulerErrors() {}
+
+  /** Explains a message of the scheduler about a pod that it cannot place. */
+  public static Problem explain(ErrorContext error) {
+    TiedPodAdvice tied = new TiedPodAdvice(error);
+    return error
+        .explainWith(NODE_STATES)
+        .orElseGet(
+            () -> tied.applies() ? tied.explain() : error.explainWith(TABLE).orElseThrow());
+  }
 }

@@ -76,6 +76,7 @@ enum Check {
   FAILED_CLEANERS(ExplainedBy.NOTHING),
   FUTURE_TIMESTAMPS(ExplainedBy.NOTHING),
   DECLARED_VOLUMES(ExplainedBy.NOTHING),
+  PVC_TEMPLATES(ExplainedBy.NOTHING),
   WAITING_UPDATE(ExplainedBy.NOTHING),
   UNAPPLIED_CHANGES(ExplainedBy.NOTHING),
   EXCESS_ACCESS(ExplainedBy.NOTHING),
@@ -85,6 +86,8 @@ enum Check {
   /** Comes after every possible cause, and so hides none. */
   FAILING_TASKS(ExplainedBy.NOTHING),
   OPEN_BOOTSTRAP(ExplainedBy.NOTHING),
+  FORGOTTEN_STEPS(ExplainedBy.NOTHING),
+  INTERNAL_TOPICS(ExplainedBy.NOTHING),
   FEATURES(ExplainedBy.NOTHING),
   SURVIVING_DISKS(ExplainedBy.NOTHING),
   CORRECTIONS(ExplainedBy.NOTHING),

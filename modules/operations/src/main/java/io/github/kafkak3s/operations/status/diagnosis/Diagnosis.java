@@ -31,11 +31,14 @@ import io.github.kafkak3s.operations.status.diagnosis.pods.FencedBrokers;
 import io.github.kafkak3s.operations.status.diagnosis.pods.FinalizerProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.MissingPodProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.PodProblems;
+import io.github.kafkak3s.operations.status.diagnosis.pods.PvcTemplateProblems;
 import io.github.kafkak3s.operations.status.diagnosis.pods.RecentCrashes;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.DriftProblems;
+import io.github.kafkak3s.operations.status.diagnosis.rollout.ForgottenSteps;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.RestarterProblems;
 import io.github.kafkak3s.operations.status.diagnosis.rollout.StaleRevisions;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ClientProblems;
+import io.github.kafkak3s.operations.status.diagnosis.topics.InternalTopicProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.MoveProblems;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionMessages;
 import io.github.kafkak3s.operations.status.diagnosis.topics.ProvisionProblems;
@@ -163,6 +166,7 @@ public final class Diagnosis {
         earlier ->
             new RecentCrashes(context).findProblems(affectedPods(earlier, Problem::isError)));
     results.put(Check.OTHER_DEPLOYMENTS, diagnoseOtherDeployments());
+    results.put(Check.PVC_TEMPLATES, new PvcTemplateProblems(context, differences).findProblems());
     results.put(Check.DECLARED_VOLUMES, new DeclaredVolumeProblems(context).findProblems());
   }
 
@@ -173,6 +177,7 @@ public final class Diagnosis {
     DriftProblems drift = new DriftProblems(context, differences);
     results.put(
         Check.DRIFT, earlier -> drift.diagnoseRemainingDrift(earlier).stream().toList());
+    results.put(Check.FORGOTTEN_STEPS, new ForgottenSteps(context, differences).findProblems());
     RestarterProblems restarter = new RestarterProblems(context);
     Optional<Problem> failure = restarter.diagnoseRestarter();
     results.put(Check.RESTARTER, failure);
@@ -250,6 +255,9 @@ public final class Diagnosis {
     if (provisioning.hasProcessedCommit()) {
       problems.addAll(drift);
       problems.sort(Comparator.comparing(Problem::severity));
+      if (!moves.isPending()) {
+        results.put(Check.INTERNAL_TOPICS, new InternalTopicProblems(context).findProblems());
+      }
       results.put(Check.PROVISIONING_PROGRESS, moveProblems.diagnoseMoveProgress());
     } else if (!backups.holdsProvisioner() && (moves.isPending() || !drift.isEmpty())) {
       results.put(Check.PROVISIONING_PROGRESS, List.of(ProvisionMessages.notYetProvisioned()));

@@ -6,6 +6,7 @@ import io.github.kafkak3s.manifests.KubernetesNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import io.github.kafkak3s.manifests.objects.NodeRequirements;
 import io.github.kafkak3s.manifests.objects.PersistentVolume;
+import io.github.kafkak3s.manifests.objects.StorageClass;
 import io.github.kafkak3s.operations.status.text.Timestamps;
 import java.util.Collections;
 import java.util.Comparator;
@@ -102,9 +103,23 @@ public record KubernetesNodes(LiveObjects objects) {
   /** Returns the allocatable {@code memory} or {@code cpu} of the largest Kubernetes node. */
   public Optional<Quantity> maxAllocatable(String resource) {
     return objects.ofKind("Node").stream()
-        .map(node -> node.node().textAt("status", "allocatable", resource))
-        .flatMap(text -> Quantity.parse(text).stream())
+        .flatMap(node -> allocatable(node.name(), resource).stream())
         .max(Comparator.naturalOrder());
+  }
+
+  /** Returns the allocatable {@code memory} or {@code cpu} of a Kubernetes node. */
+  public Optional<Quantity> allocatable(String name, String resource) {
+    return objects
+        .find("Node", name)
+        .flatMap(node -> Quantity.parse(node.node().textAt("status", "allocatable", resource)));
+  }
+
+  /** Returns whether a Kubernetes node is known to have no taints. */
+  public boolean isUntainted(String name) {
+    return objects
+        .find("Node", name)
+        .filter(node -> node.node().itemsAt("spec", "taints").isEmpty())
+        .isPresent();
   }
 
   public List<String> storageClasses() {
@@ -120,6 +135,22 @@ public record KubernetesNodes(LiveObjects objects) {
     return volume.isPresent()
         ? volume.get().pinnedNodeName().map(host -> findByHostname(host).orElse(host))
         : Optional.ofNullable(claim.annotations().get(SELECTED_NODE_ANNOTATION));
+  }
+
+  /** Returns whether a PVC's volume is a directory or disk of one Kubernetes node. */
+  public boolean isOnLocalDisk(K8sObject claim) {
+    String name = claim.node().textAt("spec", "storageClassName");
+    return hostDirectoryOfPvc(claim).isPresent()
+        || name.equals(StorageClass.DECLARED)
+        || name.equals(StorageClass.K3S_DEFAULT);
+  }
+
+  /** Returns whether a storage class is known not to allow the expansion of its volumes. */
+  public boolean forbidsExpansion(String storageClass) {
+    return objects
+        .find("StorageClass", storageClass)
+        .filter(each -> !each.node().textAt("allowVolumeExpansion").equals("true"))
+        .isPresent();
   }
 
   /** Returns the directory of a PVC's volume on its Kubernetes node, if the volume is local. */

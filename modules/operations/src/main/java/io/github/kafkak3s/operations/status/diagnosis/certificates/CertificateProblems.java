@@ -82,6 +82,7 @@ public record CertificateProblems(StatusContext context) {
     if (problems.isEmpty()) {
       diagnoseChangedSecret().ifPresent(problems::add);
     }
+    new CertificateHostProblems(context).diagnose().ifPresent(problems::add);
     problems.addAll(new CaProblems(context).findProblems());
     return problems;
   }

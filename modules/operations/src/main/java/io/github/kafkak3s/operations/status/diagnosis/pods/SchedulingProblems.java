@@ -44,8 +44,7 @@ record SchedulingProblems(StatusContext context) {
         context.nodeOf(pod).map(node -> removeReasonsForOtherNodes(nodes, node)).orElse(nodes);
     return NodePressureErrors.TABLE
         .match(reasons, new Advice(context))
-        .or(() -> new ErrorContext(context, pod, "", reasons).explainWith(SchedulerErrors.TABLE))
-        .orElseThrow()
+        .orElseGet(() -> SchedulerErrors.explain(new ErrorContext(context, pod, "", reasons)))
         .withEvidence(nodes);
   }
 
