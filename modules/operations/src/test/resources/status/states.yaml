@@ -3529,7 +3529,7 @@ bundle: reformat
 state: removed objects that kubectl apply has kept
 changes:
   Deployment/kafka-exporter: {kind: Deployment, metadata: {name: kafka-exporter, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
-  NetworkPolicy/kafka: {kind: NetworkPolicy, metadata: {name: kafka, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
+  NetworkPolicy/kafka-old: {kind: NetworkPolicy, metadata: {name: kafka-old, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: kafka}}}
   Service/other-bootstrap: {kind: Service, metadata: {name: other-bootstrap, labels: {app.kubernetes.io/managed-by: kafka-k3s, kafka-k3s/cluster: other}}}
 ---
 state: removed pool that kubectl apply has kept

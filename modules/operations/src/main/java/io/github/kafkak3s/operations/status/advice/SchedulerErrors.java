@@ -30,7 +30,7 @@ public final class SchedulerErrors {
       KnownError.of(
           TiedPodAdvice.VOLUME_CONFLICT, (error, match) -> new TiedPodAdvice(error).explain()),
       KnownError.of(
-          "Insufficient ([a-z0-9./-]+)",
+          "Insufficient ([a-z0-9./-]*[a-z0-9])",
           (error, match) -> Problem.error("No Kubernetes node has enough free " + match.group(1)
                   + error.describeRequestAndCapacity(match.group(1)))
               .withHelp(

@@ -46,11 +46,14 @@ record TiedPodAdvice(ErrorContext error) {
     KubernetesNodes nodes = error.context().nodes();
     boolean isUp =
         nodes.hostnameOf(error.nodeName()).isPresent() && !nodes.isDown(error.nodeName());
-    return isUp
-        ? problem.withTraits(Trait.EDITS_MANIFESTS)
-        : problem
-            .withMoreHelp("if the node is gone for good, follow docs/replace-a-disk.md")
-            .withTraits(Trait.REPLACES_DISK);
+    if (!isUp) {
+      return problem
+          .withMoreHelp("if the node is gone for good, follow docs/replace-a-disk.md")
+          .withTraits(Trait.REPLACES_DISK);
+    }
+    boolean suggestsEdit =
+        reasons.stream().anyMatch(each -> each.startsWith(INSUFFICIENT) || each.contains(TAINT));
+    return suggestsEdit ? problem.withTraits(Trait.EDITS_MANIFESTS) : problem;
   }
 
   /** The scheduler counts its reasons over all nodes, without saying which node has which. */

@@ -41,7 +41,7 @@ final class ForgottenStepMessages {
     return Problem.warning(describeRemoved(names))
         .withHelp(
             CHECK_CHECKOUT,
-            "kubectl apply does not delete the objects that a commit removes. To delete them, run "
+            "the objects that a commit removes remain after kubectl apply. To delete them, run "
                 + context.kubectlCommand("delete " + arguments));
   }
 
