@@ -103,6 +103,11 @@ class BrokenPremisesTest {
           each -> each.advertise("$(POD).example.com")),
       new Edit("brokers: hidden host", ASSUMED + BROKERS, each -> each.advertise(HIDDEN)),
       setting("controller.quorum.voters", HIDDEN, UNKNOWN + VOTERS),
+      new Edit("hidden name", UNKNOWN + NODES, each -> each.addScriptLine(HIDDEN, "1")),
+      new Edit(
+          "hidden end of a name",
+          UNKNOWN + NODES,
+          each -> each.addScriptLine("broker." + HIDDEN, "3600000")),
       setting("node.id", HIDDEN, UNKNOWN + NODES),
       setting("min.insync.replicas", HIDDEN, UNKNOWN + TOPICS),
       setting("offsets.topic.replication.factor", HIDDEN, UNKNOWN + TOPICS),

@@ -66,7 +66,7 @@ final class HandWrittenCluster {
   private final List<String> objects = new ArrayList<>();
   private final int controllers;
   private final boolean isDedicated;
-  private final boolean usesScript;
+  private boolean usesScript;
   private String release;
   private String storageClass;
   private String volumeSource = "";
@@ -105,6 +105,9 @@ final class HandWrittenCluster {
             "compression.type=" + HIDDEN)
         .split("=", 2);
     set(harmless[0], harmless[1]);
+    if (usesScript && random.nextBoolean()) {
+      addScriptLine("listener.name." + HIDDEN + ".max.connections", "500");
+    }
   }
 
   @SafeVarargs
@@ -114,6 +117,12 @@ final class HandWrittenCluster {
 
   void set(String property, String value) {
     settings.put(property, value);
+  }
+
+  /** Sets a property whose name may be unknown, which only a start script can do. */
+  void addScriptLine(String property, String value) {
+    usesScript = true;
+    set(property.replace('(', '{').replace(')', '}'), value);
   }
 
   void setRelease(String newRelease) {

@@ -28,6 +28,28 @@ final class FailureModelReader {
   private static final String RACK = "broker.rack";
   private static final String ROLES = "process.roles";
 
+  /** The name prefixes of all settings that the proof and its premises read. */
+  private static final List<String> READ_PREFIXES = List.of(
+      "advertised.",
+      "auto.create.",
+      "broker.",
+      "controller.",
+      "default.",
+      "inter.broker.",
+      "listeners",
+      "log.dir",
+      "log.flush.",
+      "metadata.log.",
+      "min.insync.",
+      "node.id",
+      "offsets.",
+      "process.",
+      "security.inter.",
+      "share.coordinator.",
+      "transaction.state.",
+      "unclean.",
+      "zookeeper.");
+
   private final ManifestModel bundle;
   private final KafkaCluster cluster;
   private final List<Workload> workloads;
@@ -97,7 +119,7 @@ final class FailureModelReader {
               + node.intendedConfigFiles().get(0).key(),
           node.declaredConfig().locationForMissingProperty());
     }
-    if (!node.declaredConfig().isComplete()) {
+    if (mayHideSettings(node)) {
       return unknownNodes(
           "some Kafka settings of " + node.podName() + " are unknown", unreadSourceOf(node));
     }
@@ -109,6 +131,13 @@ final class FailureModelReader {
               : nodeIdLocationOf(node));
     }
     return Optional.empty();
+  }
+
+  /** Returns whether a line with an unknown name may set something that the proof reads. */
+  private static boolean mayHideSettings(KafkaNode node) {
+    return node.declaredConfig().unknownPrefixes().stream()
+        .anyMatch(unknown -> READ_PREFIXES.stream()
+            .anyMatch(read -> read.startsWith(unknown) || unknown.startsWith(read)));
   }
 
   private static Optional<PremiseResult> unknownNodes(String reason, SourceLocation location) {
