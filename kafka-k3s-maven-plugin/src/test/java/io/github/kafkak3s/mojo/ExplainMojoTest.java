@@ -72,6 +72,23 @@ class ExplainMojoTest extends GitProjectCases {
   }
 
   @Test
+  void linksToTheAgentVariantOnlyIfASelectedClusterHasTheAgent() throws Exception {
+    writeKafkaYaml("""
+          agent: false
+        environments:
+          plain: {}
+          guarded: {metadata: {namespace: guarded}, spec: {agent: true}}
+        """);
+    assertTrue(explain("power-cut").contains("With the agent, see"));
+
+    MojoExtension.setVariableValueToObject(explain, "environment", "plain");
+    String page = explain("power-cut");
+
+    assertFalse(page.contains("With the agent, see"), page);
+    assertTrue(page.contains("If all nodes lose power"), page);
+  }
+
+  @Test
   void printsAgentVariantOnRequest() throws Exception {
     writeKafkaYaml("  agent: false\n");
     assertFalse(explain("power-cut").contains("elect-leaders"));

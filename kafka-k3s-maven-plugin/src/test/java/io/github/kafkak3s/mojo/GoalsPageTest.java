@@ -7,6 +7,7 @@ import io.github.kafkak3s.GoldenFiles;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -87,7 +88,15 @@ class GoalsPageTest {
           .map(row -> "`" + row.name() + "`")
           .collect(Collectors.joining(", ", "\n[Shared parameters](#shared-parameters): ", ".\n")));
     }
-    return section + renderTable(rowsByShared.get(false));
+    List<Row> ownRows = new ArrayList<>(rowsByShared.get(false));
+    for (Parameter parameter : goal.getParameters()) {
+      boolean onlySkips = htmlToMarkdownLine(parameter.getDescription()).equals("Skips this goal.");
+      if (onlySkips && ownRows.removeIf(row -> row.name().equals(parameter.getName()))) {
+        section.append("\nSkip: `%s` or `-D%s`.\n"
+            .formatted(parameter.getName(), propertyOf(goal, parameter)));
+      }
+    }
+    return section + renderTable(ownRows);
   }
 
   private static String renderTable(List<Row> rows) {
@@ -107,11 +116,19 @@ class GoalsPageTest {
 
   private static String renderParameterRow(MojoDescriptor goal, Parameter parameter) {
     PlexusConfiguration value = goal.getMojoConfiguration().getChild(parameter.getName());
-    String property = value.getValue("").replace("${", "").replace("}", "");
+    String property = propertyOf(goal, parameter);
     String standard = value.getAttribute("default-value", "");
     return "| `" + parameter.getName() + "` | `-D" + property + "` |"
         + (standard.isEmpty() ? "" : " `" + standard + "`") + " | "
         + htmlToMarkdownLine(parameter.getDescription()) + " |\n";
+  }
+
+  private static String propertyOf(MojoDescriptor goal, Parameter parameter) {
+    return goal.getMojoConfiguration()
+        .getChild(parameter.getName())
+        .getValue("")
+        .replace("${", "")
+        .replace("}", "");
   }
 
   /** Converts Javadoc HTML to a single line of Markdown. */

@@ -33,6 +33,14 @@ public final class AgentVariant {
         .flatMap(agentPage -> files.apply(file).map(page -> merge(page, agentPage)));
   }
 
+  /** Returns a main page without the paragraph that links to its variant. */
+  public static String withoutLinkToVariant(String mainPage) {
+    String page = mainPage.replace("\r\n", "\n");
+    List<String> paragraphs = new ArrayList<>(List.of(heading(page)));
+    paragraphs.addAll(paragraphsAfterLink(page));
+    return String.join(PARAGRAPH_BREAK, paragraphs);
+  }
+
   /**
    * Merges the agent's page into the main page, by second-level sections. A section replaces the
    * section with the same heading. A new section goes before the next replacing section, or else to

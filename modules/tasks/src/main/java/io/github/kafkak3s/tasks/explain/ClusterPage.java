@@ -84,6 +84,12 @@ record ClusterPage(BuildModule module, String page, String environment, String p
     return !chosen.isEmpty() && chosen.stream().noneMatch(CommittedManifests::omitsAgent);
   }
 
+  /** Returns whether at least one cluster is selected, and no selected cluster has the agent. */
+  boolean allOmitAgent(List<CommittedManifests> clusters) {
+    List<CommittedManifests> chosen = select(clusters);
+    return !chosen.isEmpty() && chosen.stream().allMatch(CommittedManifests::omitsAgent);
+  }
+
   private List<CommittedManifests> select(List<CommittedManifests> clusters) {
     return clusters.stream()
         .filter(each -> environment == null || each.environment().equals(environment))

@@ -2,6 +2,7 @@ package io.github.kafkak3s.tasks.explain;
 
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.RuleTable;
+import io.github.kafkak3s.operations.runbook.AgentVariant;
 import io.github.kafkak3s.operations.status.model.CommittedManifests;
 import io.github.kafkak3s.tasks.BuildModule;
 import io.github.kafkak3s.tasks.Console;
@@ -46,17 +47,31 @@ public record ExplainTask(
 
   private void printPage(String givenName) throws TaskFailureException {
     String name = ManualPages.canonicalName(givenName);
-    String mainPage = ManualPages.readPage(name);
     ClusterPage clusterPage = new ClusterPage(module, name, environment, pod);
-    Optional<String> agentVariant = ManualPages.readAgentVariant(name)
-        .filter(variant -> ManualPages.namesAgentVariant(givenName)
-            || clusterPage.allRunAgent(findClustersOfAllModules()));
-    String text = Diagrams.replaceWithDescriptions(agentVariant.orElse(mainPage));
+    String text = Diagrams.replaceWithDescriptions(readForMode(givenName, clusterPage));
     printEvenIfQuiet(OutdatedBundleWarning.forPage(name, environment, clusters));
     printEvenIfQuiet(
         GitOpsPage.NAME.equals(name + ".md")
             ? GitOpsPage.fillForCurrentBuild(text, module, clusters.get())
             : clusterPage.fillInClusterNames(text, this::findClustersOfAllModules));
+  }
+
+  /** Returns the page for the selected clusters' mode, unless the name requests the agent's. */
+  private String readForMode(String givenName, ClusterPage clusterPage)
+      throws TaskFailureException {
+    String mainPage = ManualPages.readPage(clusterPage.page());
+    Optional<String> agentVariant = ManualPages.readAgentVariant(clusterPage.page());
+    if (agentVariant.isEmpty()) {
+      return mainPage;
+    }
+    if (ManualPages.namesAgentVariant(givenName)) {
+      return agentVariant.get();
+    }
+    List<CommittedManifests> all = findClustersOfAllModules();
+    if (clusterPage.allRunAgent(all)) {
+      return agentVariant.get();
+    }
+    return clusterPage.allOmitAgent(all) ? AgentVariant.withoutLinkToVariant(mainPage) : mainPage;
   }
 
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
