@@ -2,6 +2,7 @@ package io.github.kafkak3s.mojo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.Mockito.when;
 
@@ -66,8 +67,10 @@ class ExplainMojoTest extends GitProjectCases {
           ? AgentVariant.read(name, RulePages::readPage).orElseThrow()
           : RulePages.readPage(file).orElseThrow();
       String printed = explain(name);
-      assertEquals(page.lines().findFirst(), printed.lines().findFirst());
-      assertEquals(commands(page), commands(printed), name);
+      assertEquals(
+          page.lines().findFirst(),
+          printed.lines().filter(line -> line.startsWith("# ")).findFirst());
+      assertLinesMatch(withPlaceholdersAsWildcards(commands(printed)), commands(page), name);
     }
   }
 
@@ -115,6 +118,12 @@ class ExplainMojoTest extends GitProjectCases {
   private String explain(String page) throws Exception {
     MojoExtension.setVariableValueToObject(explain, "page", page);
     return run(explain);
+  }
+
+  private static List<String> withPlaceholdersAsWildcards(List<String> commands) {
+    return commands.stream()
+        .map(command -> Pattern.quote(command).replaceAll("<[a-z-]+>", "\\\\E\\\\S+\\\\Q"))
+        .toList();
   }
 
   private static List<String> commands(String page) {
