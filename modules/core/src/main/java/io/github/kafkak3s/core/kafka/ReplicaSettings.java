@@ -26,6 +26,26 @@ public record ReplicaSettings(long factor, long minIsr) {
         .formatted(topic, factor, minIsr);
   }
 
+  /** Returns the minimum ISR that Kafka applies, which is at most the replication factor. */
+  public long effectiveMinIsr() {
+    return Math.max(1, Math.min(minIsr, factor));
+  }
+
+  /**
+   * Returns the fewest failed replicas that lose an acknowledged record. Followers may lag at any
+   * time, so a record is sure to be on only {@code min.insync.replicas} replicas. With unclean
+   * elections, the leader may be the only replica left in the ISR, and its successor then truncates
+   * the other replicas.
+   */
+  public long failuresThatLoseRecords(boolean electsUncleanly) {
+    return electsUncleanly && canElectReplicaThatLacksRecords() ? 1 : effectiveMinIsr();
+  }
+
+  /** Returns false if every replica must acknowledge a write, which makes any election harmless. */
+  public boolean canElectReplicaThatLacksRecords() {
+    return effectiveMinIsr() < factor;
+  }
+
   /** Returns whether Kafka silently lowers the minimum ISR to the replication factor. */
   public boolean isMinIsrCapped() {
     return minIsr > factor;

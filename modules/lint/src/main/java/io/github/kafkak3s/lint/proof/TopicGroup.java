@@ -2,6 +2,7 @@ package io.github.kafkak3s.lint.proof;
 
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.KafkaNodeConfig;
@@ -37,8 +38,9 @@ public record TopicGroup(String name, int replicas, int minIsr, boolean electsUn
    * a write, no replica can lack a record, so an unclean election is harmless.
    */
   public TopicGroup {
-    minIsr = Math.max(1, Math.min(minIsr, replicas));
-    electsUncleanly &= minIsr < replicas;
+    ReplicaSettings settings = new ReplicaSettings(replicas, minIsr);
+    minIsr = (int) settings.effectiveMinIsr();
+    electsUncleanly &= settings.canElectReplicaThatLacksRecords();
   }
 
   /** Creates a group without unclean elections. */
@@ -46,14 +48,8 @@ public record TopicGroup(String name, int replicas, int minIsr, boolean electsUn
     this(name, replicas, minIsr, false);
   }
 
-  /**
-   * Returns the fewest failed replicas that lose an acknowledged record. Followers may lag at any
-   * time, so a record is sure to be on only {@code min.insync.replicas} replicas. With unclean
-   * elections, the leader may be the only replica left in the ISR, and its successor then truncates
-   * the other replicas.
-   */
   int failuresThatLoseRecords() {
-    return electsUncleanly ? 1 : minIsr;
+    return (int) new ReplicaSettings(replicas, minIsr).failuresThatLoseRecords(electsUncleanly);
   }
 
   TopicGroup withName(String otherName) {

@@ -1,6 +1,7 @@
 package io.github.kafkak3s.operations.status.diagnosis.topics;
 
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
+import io.github.kafkak3s.core.kafka.ReplicaSettings;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.Capability;
 import io.github.kafkak3s.manifests.AvailabilityGuarantee.FailureDomain;
@@ -170,11 +171,11 @@ final class ReplicationRisks {
         .sorted(Comparator.reverseOrder())
         .limit(guarantee.toleratedFailures())
         .reduce(0L, Long::sum);
-    int minIsr = Math.max(1, Math.min(partition.minIsr(), replicas.size()));
+    ReplicaSettings settings = new ReplicaSettings(replicas.size(), partition.minIsr());
     return switch (guarantee.capability()) {
-      case WRITES -> replicas.size() - lost < minIsr;
+      case WRITES -> replicas.size() - lost < settings.effectiveMinIsr();
       case READS -> lost == replicas.size();
-      case DURABILITY -> lost >= (minIsr < replicas.size() && isUnclean(partition) ? 1 : minIsr);
+      case DURABILITY -> lost >= settings.failuresThatLoseRecords(isUnclean(partition));
       case CONTROL -> false;
     };
   }
