@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
 
 /** A bundle as a released plugin generated it: one test case at one defaults version. */
-record ReleasedBundle(String name, Level level) {
+public record ReleasedBundle(String name, Level level) {
   /** The name of the test case that has the first version of the admission policy. */
   static final String ADMISSION_POLICY_CASE = "admission-policy";
 
@@ -42,7 +42,7 @@ record ReleasedBundle(String name, Level level) {
   }
 
   /** Returns one bundle of each defaults version. A bundle that is stored in full is preferred. */
-  static Stream<ReleasedBundle> sample() throws IOException {
+  public static Stream<ReleasedBundle> sample() throws IOException {
     Map<Level, ReleasedBundle> byLevel = new EnumMap<>(Level.class);
     all()
         .filter(ReleasedBundle::isStoredInFull)
@@ -52,7 +52,7 @@ record ReleasedBundle(String name, Level level) {
   }
 
   /** Returns the bundles that are not in the {@linkplain #sample sample}, for the slow tests. */
-  static Stream<ReleasedBundle> allExceptSample() throws IOException {
+  public static Stream<ReleasedBundle> allExceptSample() throws IOException {
     List<ReleasedBundle> sample = sample().toList();
     return all().filter(each -> !sample.contains(each));
   }
@@ -89,7 +89,7 @@ record ReleasedBundle(String name, Level level) {
     return level == whole && Files.exists(directory().resolve("deploy/images.txt"));
   }
 
-  DynamicTest toDynamicTest(Executable test) {
+  public DynamicTest toDynamicTest(Executable test) {
     return dynamicTest(name + " at level " + level.number(), test);
   }
 }

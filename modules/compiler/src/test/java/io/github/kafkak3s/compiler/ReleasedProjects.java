@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Writes, edits and compiles projects whose manifests a released plugin has generated. */
-final class ReleasedProjects {
+public final class ReleasedProjects {
   /**
    * The name of the file that holds the compiler's console notes in tests. It is not part of a
    * bundle.
@@ -48,8 +48,8 @@ final class ReleasedProjects {
    * Writes a project with the bundle that the released plugin generated, and returns the files in
    * its deploy/ directory.
    */
-  static SortedMap<String, String> writeReleasedProject(ReleasedBundle released, Path directory)
-      throws IOException {
+  public static SortedMap<String, String> writeReleasedProject(
+      ReleasedBundle released, Path directory) throws IOException {
     CaseFiles.replaceContents(directory, CaseFiles.readFiles(released.directory()));
     if (RECONSTRUCTED.containsKey(released)) {
       CaseFiles.replaceContents(directory.resolve("deploy"), RECONSTRUCTED.get(released));

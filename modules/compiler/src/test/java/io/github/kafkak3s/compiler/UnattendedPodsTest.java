@@ -1,20 +1,25 @@
 package io.github.kafkak3s.compiler;
 
 import static io.github.kafkak3s.compiler.ReleasedProjects.addSpecFields;
-import static io.github.kafkak3s.compiler.ReleasedProjects.compileProject;
 import static io.github.kafkak3s.compiler.ReleasedProjects.editKafkaYaml;
 import static io.github.kafkak3s.compiler.ReleasedProjects.findingsOf;
 import static io.github.kafkak3s.compiler.ReleasedProjects.generate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.core.diagnostics.Findings;
+import io.github.kafkak3s.core.kafka.OptionCatalogues;
+import io.github.kafkak3s.manifests.LintContext;
+import io.github.kafkak3s.manifests.ManifestModel;
+import io.github.kafkak3s.manifests.files.ManifestReader;
+import io.github.kafkak3s.manifests.nodes.InSyncProbe;
+import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the scripts and voter lists of pods without the agent, over several commits. */
 class UnattendedPodsTest {
   private static final String STATEFUL_SET = "kafka/kafka-statefulset.yaml";
+  private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 
   @TempDir
   private Path project;
@@ -33,18 +39,20 @@ class UnattendedPodsTest {
       throws IOException {
     writeCluster("4.3.1", 3);
     addSpecFields(project, "config: {metadata.max.idle.interval.ms: " + interval + "}");
-    assertEquals(isWatched, generateText().contains("has stored no metadata"));
+    assertEquals(
+        List.of(isWatched, isWatched, isWatched),
+        generateNodes().stream().map(InSyncProbe::watchesMetadataLog).toList());
   }
 
   @Test
   void cleansUpOnlyAfterAgentHasRun() throws IOException {
     writeCluster("4.3.1", 3);
-    assertFalse(generateText().contains("remove_agent_files"));
+    assertEquals(List.of(), podsThatDeleteAgentFiles());
     edit("agent: false", "agent: true");
     generateText();
     edit("agent: true", "agent: false");
     String bundle = generateText();
-    assertTrue(bundle.contains("remove_agent_files"));
+    assertEquals(List.of("kafka-0", "kafka-1", "kafka-2"), podsThatDeleteAgentFiles());
     assertEquals(bundle, generateText());
   }
 
@@ -52,11 +60,14 @@ class UnattendedPodsTest {
   void reformatRemovesVoterListOfFirstControllerWithoutRestart() throws IOException {
     Map<String, String> scaled = scaleUp();
     assertEquals(List.of("kafka-0"), podsThatElectThemselves());
-    assertTrue(scaled.toString().contains("would form a second cluster"));
+    assertTrue(generateNodes().get(0).resolvedPod().runs().stream()
+        .flatMap(container -> container.runs().stream())
+        .flatMap(script -> script.executedScripts().stream())
+        .anyMatch(script -> script.contains("would form a second cluster")));
 
     addSpecFields(project, "reformat: [kafka-0]");
     Map<String, String> reformatting = generate(project, UpgradeScope.NONE);
-    assertFalse(reformatting.toString().contains("controller.quorum.voters=0@"));
+    assertEquals(List.of(), podsThatElectThemselves());
     assertEquals(scaled.get(STATEFUL_SET), reformatting.get(STATEFUL_SET));
     assertEquals(reformatting, generate(project, UpgradeScope.NONE));
 
@@ -137,10 +148,31 @@ class UnattendedPodsTest {
         .toList();
   }
 
-  private List<String> podsThatElectThemselves() {
-    return compileProject(project).clusters().values().iterator().next().nodes().stream()
-        .filter(ClusterNode::isOnlyVoter)
-        .map(ClusterNode::podName)
+  /** Generates the bundle, and returns its Kafka nodes as their pods would start. */
+  private List<KafkaNode> generateNodes() throws IOException {
+    generate(project, UpgradeScope.NONE);
+    return ManifestReader.readBundles(project.resolve("deploy"), "", new Findings()).stream()
+        .map(set -> ManifestModel.of(set, LintContext.NONE, CATALOGUES))
+        .flatMap(bundle -> bundle.nodes().stream())
         .toList();
+  }
+
+  private List<String> podsThatDeleteAgentFiles() throws IOException {
+    return podsWhere(node -> node.resolvedPod().runs().stream()
+        .flatMap(container -> container.commands().stream())
+        .filter(command -> command.name().equals("rm"))
+        .anyMatch(
+            command -> command.text().contains(node.logDirectories().get(0).path() + "/lineage")));
+  }
+
+  private List<String> podsThatElectThemselves() throws IOException {
+    return podsWhere(node -> node.effectiveConfig()
+        .value("controller.quorum.voters")
+        .filter(voters -> voters.matches(node.nodeId().orElseThrow() + "@[^,]*"))
+        .isPresent());
+  }
+
+  private List<String> podsWhere(Predicate<KafkaNode> condition) throws IOException {
+    return generateNodes().stream().filter(condition).map(KafkaNode::podName).toList();
   }
 }

@@ -1,15 +1,12 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.manifests.nodes.LiveReadinessScript.Check;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The readiness probe that keeps a generated pod unready until its replicas are in sync. A Java
  * agent in the broker writes the sync status to a file, and the probe reads that file. Without the
- * agent, the probe is {@link LiveReadinessScript} or the older {@link InSyncScript}.
+ * agent, the probe is a script, which {@link ProbeScriptChecks} analyzes.
  */
 public final class InSyncProbe {
   /** The status that {@code node.ReadinessAgent} writes when all replicas are in sync. */
@@ -46,7 +43,7 @@ public final class InSyncProbe {
     return AGENT_OPTION_TEMPLATE.formatted(directory) + properties + "," + file;
   }
 
-  /** Returns whether the node's readiness probe is a generated probe that waits for replicas. */
+  /** Returns whether the node's readiness probe waits for replicas. */
   public static boolean isUsedBy(KafkaNode node) {
     return readinessOf(node) != Readiness.UNKNOWN;
   }
@@ -59,18 +56,16 @@ public final class InSyncProbe {
       }
       return isLiveCommand(words) ? Readiness.WHILE_IN_SYNC : Readiness.IN_SYNC_ONCE;
     }
-    List<Check> checks = scriptChecks(node);
-    if (checks.contains(Check.REPLICAS)) {
-      return checks.contains(Check.METADATA) ? Readiness.WHILE_CONNECTED : Readiness.IN_SYNC_ONCE;
+    ProbeScriptChecks checks = scriptChecks(node);
+    if (!checks.waitsForReplicas()) {
+      return Readiness.UNKNOWN;
     }
-    return scriptsOf(node).anyMatch(InSyncScript::matches)
-        ? Readiness.IN_SYNC_ONCE
-        : Readiness.UNKNOWN;
+    return checks.watchesMetadataLog() ? Readiness.WHILE_CONNECTED : Readiness.IN_SYNC_ONCE;
   }
 
   /** Returns whether the node is ready only while its metadata log grows. */
   public static boolean watchesMetadataLog(KafkaNode node) {
-    return scriptChecks(node).contains(Check.METADATA);
+    return scriptChecks(node).watchesMetadataLog();
   }
 
   private static boolean isLiveCommand(List<String> words) {
@@ -97,16 +92,14 @@ public final class InSyncProbe {
     return node.container().node().textsAt("readinessProbe", "exec", "command");
   }
 
-  private static List<Check> scriptChecks(KafkaNode node) {
-    return scriptsOf(node)
-        .flatMap(text -> LiveReadinessScript.checksOf(text).stream())
-        .toList();
-  }
-
-  private static Stream<String> scriptsOf(KafkaNode node) {
+  /** Returns the checks of the mounted script that the probe runs, directly or with a shell. */
+  private static ProbeScriptChecks scriptChecks(KafkaNode node) {
     return commandOf(node).stream()
+        .dropWhile(word -> word.matches("(?:/usr)?(?:/bin/)?(?:ba)?sh|-[ceu]+"))
+        .findFirst()
         .map(node.resolvedPod().files().configs()::get)
-        .filter(Objects::nonNull)
-        .flatMap(file -> file.text().text().valueIfKnown().stream());
+        .flatMap(file -> file.text().text().valueIfKnown())
+        .map(ProbeScriptChecks::of)
+        .orElse(ProbeScriptChecks.NONE);
   }
 }

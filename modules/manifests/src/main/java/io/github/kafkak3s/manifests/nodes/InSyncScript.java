@@ -1,9 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Resources;
-import java.util.Arrays;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The readiness probe script that waits until a broker's replicas are in sync. Bundles generated
@@ -30,15 +27,6 @@ public record InSyncScript(
 
   private static final String TEMPLATE = Resources.readText(InSyncScript.class, FILE_NAME);
 
-  /**
-   * Matches the script with any parameter values, as long as each value is a single word or a
-   * simple command line.
-   */
-  private static final Pattern SCRIPT_PATTERN =
-      Pattern.compile(Arrays.stream(TEMPLATE.split("@[a-z]+@", -1))
-          .map(Pattern::quote)
-          .collect(Collectors.joining("[\\w ./=-]*")));
-
   /** Returns the script with the parameters filled in. */
   public String text() {
     return TEMPLATE
@@ -46,10 +34,5 @@ public record InSyncScript(
         .replace("@tmp@", scratchDirectory)
         .replace("@process@", processStatFile)
         .replace("@topics@", topicsCommand);
-  }
-
-  /** Returns whether a text is this script, with any parameter values. */
-  static boolean matches(String text) {
-    return SCRIPT_PATTERN.matcher(text).matches();
   }
 }

@@ -1,11 +1,8 @@
 package io.github.kafkak3s.manifests.nodes;
 
 import io.github.kafkak3s.core.diagnostics.Resources;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,13 +57,6 @@ public record LiveReadinessScript(
       return new Section(
           Stream.of(nameAndLines[0].split(" ")).map(Check::valueOf).toList(), nameAndLines[1]);
     }
-
-    /** Matches any parameter values that are single words or simple command lines. */
-    String regex() {
-      return Stream.of(template.split("@[a-z]+@", -1))
-          .map(Pattern::quote)
-          .collect(Collectors.joining("[\\w ./=-]*"));
-    }
   }
 
   private static final List<Section> SECTIONS = Stream.of(
@@ -74,10 +64,6 @@ public record LiveReadinessScript(
       .skip(1)
       .map(Section::parse)
       .toList();
-
-  /** Has one group for each section. */
-  private static final Pattern PATTERN = Pattern.compile(
-      SECTIONS.stream().map(section -> "(" + section.regex() + ")?").collect(Collectors.joining()));
 
   /** Returns whether writes with this interval are frequent enough. Zero turns them off. */
   public static boolean canWaitFor(long intervalMillis) {
@@ -96,20 +82,5 @@ public record LiveReadinessScript(
         .replace("@process@", processStatFile)
         .replace("@topics@", topicsCommand)
         .replace("@heap@", Long.toString(heapMebibytes));
-  }
-
-  /** Returns the checks of a script, or none if the text is not this script. */
-  static Set<Check> checksOf(String text) {
-    Matcher matcher = PATTERN.matcher(text);
-    if (!matcher.matches()) {
-      return Set.of();
-    }
-    Set<Check> checks = EnumSet.allOf(Check.class);
-    for (int i = 0; i < SECTIONS.size(); i++) {
-      if (matcher.group(i + 1) == null) {
-        SECTIONS.get(i).checks().forEach(checks::remove);
-      }
-    }
-    return checks;
   }
 }

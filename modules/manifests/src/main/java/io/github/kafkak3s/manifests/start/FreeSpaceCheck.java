@@ -2,7 +2,6 @@ package io.github.kafkak3s.manifests.start;
 
 import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Keeps Kafka from starting on a full disk. From Kafka 4.0, {@code LogLoader} takes any I/O error
@@ -23,11 +22,6 @@ public final class FreeSpaceCheck {
 
   private static final String EXEC = "exec \"$@\"\n";
 
-  /** Matches comments and function definitions, followed by the calls. */
-  private static final Pattern SCRIPT =
-      Pattern.compile("(?:#.*\n|(?:refuse|require_space)\\(\\) \\{\n(?:  .*\n)++}\n)++"
-          + "(?:require_space [\\w/-]+\n)++" + Pattern.quote(EXEC));
-
   private FreeSpaceCheck() {}
 
   /** Returns a command that checks each volume, and then replaces itself with its arguments. */
@@ -38,10 +32,5 @@ public final class FreeSpaceCheck {
     }
     // Kafka's scripts need Bash too. Other shells can drop the variables whose names have dots.
     return List.of("/bin/bash", "-c", script + EXEC, "bash");
-  }
-
-  /** Returns whether a script is this check, which has no effect on the command that it runs. */
-  static boolean isScript(String text) {
-    return SCRIPT.matcher(text).matches();
   }
 }

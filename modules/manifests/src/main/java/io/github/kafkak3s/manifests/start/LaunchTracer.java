@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Traces a container's command through wrappers and scripts to its main process. */
@@ -379,18 +380,41 @@ final class LaunchTracer {
       // parameter.
       List<LocatedWord> positional =
           arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
-      if (!positional.isEmpty() && FreeSpaceCheck.isScript(word.text().raw())) {
-        return traceCommand(positional, scalars, depth + 1);
-      }
       YamlScalar scalar = word.valueIfKnown().map(scalars::get).orElse(null);
       LocatedText script = LocatedText.of(
           word.text(), scalar == null ? number -> word.location() : scalar::locationOfLine);
-      return traceScript(script, flags, word, positional, depth);
+      return isTransparentWrapper(script, flags, positional.size())
+          ? traceCommand(positional, scalars, depth + 1)
+          : traceScript(script, flags, word, positional, depth);
     }
     LocatedText script = word.valueIfKnown().map(files::get).orElse(null);
     return script == null
         ? unresolvedLaunch(word, "the script " + word.text() + ", which is not in the manifests")
         : traceScript(script, flags, word, arguments, depth);
+  }
+
+  /**
+   * Returns whether a script either fails or runs its arguments, and changes nothing for them. Such
+   * a script is skipped like {@code tini}, so that findings point to the arguments themselves.
+   */
+  private boolean isTransparentWrapper(LocatedText script, ShellFlags flags, int argumentCount) {
+    if (argumentCount == 0) {
+      return false;
+    }
+    // Partly unknown stand-ins keep the simulator from following the wrapped command.
+    List<ShellText> arguments = IntStream.range(0, argumentCount)
+        .mapToObj(index -> ShellText.unknown().plus(ShellText.of("/" + index)))
+        .toList();
+    ScriptRun run = shell.run(script, flags, arguments, buildScriptInput());
+    return !run.mayChangeOtherFiles()
+        && !run.mayHaveUnknownVariables()
+        && run.commands().size() == 1
+        && run.mainProcess()
+            .filter(start -> texts(locatedWordsOf(start.command())).equals(arguments)
+                && start.files().isEmpty()
+                && start.unsetVariables().isEmpty()
+                && findChangedVariables(start.environment(), script).isEmpty())
+            .isPresent();
   }
 
   private ProcessLaunch traceScript(

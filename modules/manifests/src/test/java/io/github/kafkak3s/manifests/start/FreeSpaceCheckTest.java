@@ -1,8 +1,6 @@
 package io.github.kafkak3s.manifests.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
@@ -53,15 +51,6 @@ class FreeSpaceCheckTest {
   void skipsOnlyTheVolumeThatHasFailed() throws Exception {
     assertEquals(STARTED, run(ENOUGH, FAILED));
     assertEquals(refusal("data-1"), run(FAILED, TOO_LITTLE));
-  }
-
-  @Test
-  void recognizesOnlyTheUnchangedScript() {
-    String script = COMMAND.get(COMMAND.indexOf("-c") + 1);
-
-    assertTrue(FreeSpaceCheck.isScript(script));
-    assertFalse(FreeSpaceCheck.isScript(script.replace("exec ", "export A=b; exec ")));
-    assertFalse(FreeSpaceCheck.isScript(script.replace("data-1", "data-1; rm -r /var")));
   }
 
   /** Returns the body of a stub for {@code stat}, with blocks of 4 KiB. */

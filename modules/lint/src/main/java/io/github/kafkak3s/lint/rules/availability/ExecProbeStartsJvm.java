@@ -39,15 +39,30 @@ public final class ExecProbeStartsJvm implements TemplateRule {
         if (word.text().matches(SEARCH_PROGRAM)) {
           break;
         }
-        // If the argument is the path of a script in the bundle, search that script too.
-        Optional<String> tool = findJvmProgram(word.text() + " "
-            + String.join("\n", ProbedAddress.readScriptLines(node, word.text())));
+        Optional<String> tool = findJvmProgram(withScript(node, word));
         if (tool.isPresent()) {
           report(reporter, node, probe, word.location(), tool.get());
           break;
         }
       }
     }
+  }
+
+  /** Returns an argument, followed by the script in the bundle whose path it is. */
+  private static String withScript(KafkaNode node, YamlScalar word) {
+    return word.text() + " " + String.join("\n", ProbedAddress.readScriptLines(node, word.text()));
+  }
+
+  private static String help(KafkaNode node, Probe probe, Reporter reporter) {
+    boolean mayWaitForReplicas = probe.field().equals("readinessProbe")
+        && probe.command().stream()
+            .anyMatch(word -> withScript(node, word).contains("--under-replicated-partitions"));
+    if (mayWaitForReplicas) {
+      return "fail the probe while this broker's replicas are out of sync. Once they are in sync, create a file, and skip the tool while that file exists. With a probe that only checks a port, rolling updates would not wait for the replicas";
+    }
+    return "use a tcpSocket probe on the port of the %s's listener"
+            .formatted(node.isDedicatedController() ? "controller" : "broker")
+        + new ProbePrerequisites(node, reporter.bundle()).helpFor(probe);
   }
 
   /** Returns the first program in a command that starts a JVM. */
@@ -88,9 +103,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
                     + (node.workload().replicas() > 1
                         ? ". Its load then moves to the other brokers"
                         : ""))
-        .help("use a tcpSocket probe on the port of the %s's listener"
-                .formatted(node.isDedicatedController() ? "controller" : "broker")
-            + new ProbePrerequisites(node, reporter.bundle()).helpFor(probe));
+        .help(help(node, probe, reporter));
     if (isTooShort) {
       report.markLatent();
     }
