@@ -172,6 +172,21 @@ class CertainErrorsTest {
   }
 
   @Test
+  void adviceToListANewControllerWarnsAboutARunningQuorum() throws IOException {
+    LintedTree tree = new LintedTree(directory);
+    tree.write(
+        "all.yaml",
+        brokersRunning(completeFile("PLAINTEXT"), START).replace(",2@loom-2.loom:9093", ""));
+
+    assertEquals(
+        List.of(true),
+        tree.lint().findings().stream()
+            .filter(finding -> finding.rule().id().equals("KK2102"))
+            .map(finding -> finding.help().contains("can split a static quorum"))
+            .toList());
+  }
+
+  @Test
   void optionalLineCausesAtMostAWarning() throws IOException {
     String file = completeFile("PLAINTEXT", "offsets.topic.replication.factor=3");
     String zooKeeper = append("zookeeper.connect=zk:2181");

@@ -18,6 +18,8 @@ import java.util.Optional;
 
 /** KK2102: reports a voter list that is missing, or does not match the cluster's controllers. */
 public final class VotersMismatch implements ClusterRule {
+  private static final String MORE_VOTERS_WARNING =
+      ". Warning: more voters can split a static quorum that already runs (KK2103). In such a cluster, keep the voters, and run the new nodes with only the broker role";
   private static final String QUORUM_BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
 
   @Override
@@ -112,7 +114,10 @@ public final class VotersMismatch implements ClusterRule {
           .consequence(
               "the quorum treats each wrong entry as a controller that is down. A controller exits at startup if its node id is not in the list")
           .help(
-              "list each controller once as a voter, in the form <node id>@<host>:<controller listener port>");
+              "list each controller once as a voter, in the form <node id>@<host>:<controller listener port>"
+                  + (voters.voters().size() < cluster.controllers().size()
+                      ? MORE_VOTERS_WARNING
+                      : ""));
       voters.voters().stream()
           .filter(voter -> problems.listsEachControllerOnce(voters))
           .filter(voter -> problems.findSharedAddress(voter, voters).isPresent())
