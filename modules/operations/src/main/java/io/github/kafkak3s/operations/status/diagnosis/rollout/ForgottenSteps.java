@@ -22,14 +22,15 @@ public record ForgottenSteps(StatusContext context, ManifestDrift differences) {
   private static final Set<String> ACTIVE_KINDS =
       Set.of("Deployment", "NetworkPolicy", "PodDisruptionBudget", "Service", "StatefulSet");
 
-  /** Returns no problems while the manifests are not deployed, or a pod is not ready. */
+  /**
+   * Returns no problems until the manifests are rolled out, because these steps come afterwards.
+   */
   public List<Problem> findProblems() {
-    boolean isSettled = context.committed().isGenerated()
-        && differences.all().isEmpty()
-        && context.kafka().underReplicatedPartitions().isEmpty()
-        && context.kafkaPods().size() == context.committed().nodes().size()
-        && context.kafkaPods().stream().allMatch(PodState::isReady);
-    if (!isSettled) {
+    boolean isRolledOut = differences.all().isEmpty()
+        && context.kafkaPods().stream()
+            .allMatch(pod -> context.committed().isKafkaPod(pod.name())
+                && context.workloadOf(pod).filter(pod::hasOldRevision).isEmpty());
+    if (!context.committed().isGenerated() || !isRolledOut) {
       return List.of();
     }
     return Stream.of(diagnoseRemovedVoters(), diagnoseReformat(), diagnoseRemovedObjects())
@@ -49,8 +50,9 @@ public record ForgottenSteps(StatusContext context, ManifestDrift differences) {
     List<String> pods = context.committed().nodes().stream()
         .filter(node -> FormatPolicy.findReformatLine(node).isPresent())
         .map(KafkaNode::podName)
+        .filter(context.podNames(PodState::isReady)::contains)
         .toList();
-    return pods.isEmpty()
+    return pods.isEmpty() || !context.kafka().underReplicatedPartitions().isEmpty()
         ? Optional.empty()
         : Optional.of(ForgottenStepMessages.reformatLeftOn(context).withPods(pods));
   }
