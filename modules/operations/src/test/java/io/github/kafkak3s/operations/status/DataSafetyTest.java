@@ -206,6 +206,7 @@ class DataSafetyTest {
   private static Stream<String> exampleMessages() {
     return """
         No space left on device
+        Kafka needs more free inodes in DIR
         a fault occurred in a recent unsafe memory access operation
         Read-only file system
         ReadOnlyFileSystemException

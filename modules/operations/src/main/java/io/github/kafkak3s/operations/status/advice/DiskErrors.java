@@ -22,6 +22,13 @@ public final class DiskErrors {
       // Errors of the operating system come first. Their messages name a file, but that file is not
       // damaged.
       KnownError.of(
+          "Kafka needs more free inodes",
+          (error, match) -> Problem.error("The disk has almost no free inodes")
+              .withHelp(
+                  "on node " + error.nodeName() + ", find the file system with df -i, and its directories with many files with du --inodes -x",
+                  "delete files of other programs, but never Kafka's. The pod then starts by itself")
+              .withRule("KK6002")),
+      KnownError.of(
           "No space left on device|" + SystemError.DISK_QUOTA.regex(),
           (error, match) ->
               Problem.error("The disk is full").withHelp(fullDiskHelp(error)).withRule("KK6002")),
