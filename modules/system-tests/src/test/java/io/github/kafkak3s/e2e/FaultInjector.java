@@ -125,11 +125,6 @@ final class FaultInjector {
     recordLimit();
   }
 
-  void limitPauses(Duration pause) {
-    active.fixLimit(pause);
-    recordLimit();
-  }
-
   void waivePromise() {
     active.waivePromise();
     recordLimit();

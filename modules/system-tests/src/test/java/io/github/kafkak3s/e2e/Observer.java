@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -64,6 +65,23 @@ record Observer(FaultSite site, WorkloadPod workload, HistoryFile history) {
       return true;
     });
     assertEquals(Set.of(), targets, "Writes have not resumed");
+  }
+
+  /**
+   * Fails if a producer or the group has paused for longer than a limit, and otherwise describes
+   * the longest pauses. Transactions have no limit here, because a commit can wait for a failed
+   * broker.
+   */
+  String checkLongestPause(Duration limit) {
+    Map<Boolean, Long> longest = history.read().pauses().stream()
+        .collect(Collectors.toMap(
+            pause -> WorkloadTopic.TRANSACTIONS.hasPartition(pause.target()),
+            History.Pause::millis,
+            Math::max));
+    String description = "longest pause: %s ms, and %s ms for transactions"
+        .formatted(longest.get(false), longest.get(true));
+    assertTrue(longest.get(false) <= limit.toMillis(), description);
+    return description;
   }
 
   /** Returns whether every target has taken a write since a time. */

@@ -97,7 +97,8 @@ final class StepRunner {
       case SNAPSHOT -> step.nodes().forEach(node -> site.lab().node(node, "save-volumes old"));
       case LET -> bind(step.firstArgument(), step.otherArguments());
       case PASS_YEAR -> Wait.sleep(Aging.YEAR);
-      case LIMIT_PAUSES -> injector.limitPauses(Step.parseDuration(step.arguments()));
+      case LONGEST_PAUSE ->
+        measurements.report(observer.checkLongestPause(Step.parseDuration(step.arguments())));
       case NO_PROMISE -> injector.waivePromise();
       case ALLOW_LOSS -> injector.allowLoss(Step.parseDuration(step.arguments()));
       case NO_WRITES -> observer.assertNoWritesFor(Step.parseDuration(step.arguments()));

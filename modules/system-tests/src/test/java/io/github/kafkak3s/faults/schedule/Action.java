@@ -19,7 +19,7 @@ public enum Action implements Verb {
   SNAPSHOT(NODES),
   LET("[a-z]+ ([1-3]|controller|follower|last-leader|leader [a-z]+-[0-9])"),
   PASS_YEAR(""),
-  LIMIT_PAUSES(DURATION),
+  LONGEST_PAUSE(DURATION),
   NO_PROMISE(""),
   ALLOW_LOSS(DURATION),
   NO_WRITES(DURATION),

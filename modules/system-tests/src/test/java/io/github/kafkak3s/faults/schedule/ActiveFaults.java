@@ -4,7 +4,6 @@ import io.github.kafkak3s.faults.history.Event.PauseLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,7 +19,6 @@ public final class ActiveFaults {
 
   private final List<Active> faults = new ArrayList<>();
   private Duration limit = ROLLING_UPDATE_LIMIT;
-  private Optional<Duration> fixedLimit = Optional.empty();
   private boolean isPromiseWaived;
 
   public void add(Active active) {
@@ -56,13 +54,7 @@ public final class ActiveFaults {
     isPromiseWaived = true;
   }
 
-  /** Replaces the limit until the next recovery, for a figure that the manual states. */
-  public void fixLimit(Duration pause) {
-    fixedLimit = Optional.of(pause);
-  }
-
   public void markRecovered() {
-    fixedLimit = Optional.empty();
     limit = ROLLING_UPDATE_LIMIT;
     isPromiseWaived = false;
   }
@@ -73,6 +65,6 @@ public final class ActiveFaults {
         || faults.stream().anyMatch(each -> each.fault().effect() == Fault.Effect.NO_PROMISE)) {
       return PauseLimit.NONE;
     }
-    return fixedLimit.orElse(limit).toMillis();
+    return limit.toMillis();
   }
 }

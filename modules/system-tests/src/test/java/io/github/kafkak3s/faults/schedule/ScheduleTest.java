@@ -16,7 +16,6 @@ import io.github.kafkak3s.loopback.Runbook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -258,9 +257,6 @@ class ScheduleTest {
     assertEquals(PauseLimit.NONE, active.pauseLimitMillis());
     active.all().forEach(active::remove);
     assertEquals(300_000, active.pauseLimitMillis());
-    active.fixLimit(Duration.ofSeconds(30));
-    active.add(new ActiveFaults.Active(Fault.KILL, 1, "", 0));
-    assertEquals(30_000, active.pauseLimitMillis());
     active.markRecovered();
     assertEquals(60_000, active.pauseLimitMillis());
   }

@@ -25,7 +25,8 @@ public final class DiskErrors {
           "Kafka needs more free inodes",
           (error, match) -> Problem.error("The disk has almost no free inodes")
               .withHelp(
-                  "on node " + error.nodeName() + ", find the file system with df -i, and its directories with many files with du --inodes -x",
+                  "on node " + error.nodeName()
+                      + ", find the file system with df -i, and its directories with many files with du --inodes -x",
                   "delete files of other programs, but never Kafka's. The pod then starts by itself")
               .withRule("KK6002")),
       KnownError.of(
