@@ -29,6 +29,12 @@ public record GitCheckout(String prefix, String url, String branch) {
     return Files.isDirectory(directory) && findRoot(directory).isPresent();
   }
 
+  /** Returns whether Git commands work in a directory, which also depends on the environment. */
+  public static boolean acceptsGitCommands(Path directory) {
+    return isWorkingTree(directory)
+        && new Git(directory).runForOutput("rev-parse", "--show-toplevel").isPresent();
+  }
+
   /** Returns the nearest directory at or above a path that has a {@code .git} entry. */
   public static Optional<Path> findRoot(Path path) {
     for (Path each = path.toAbsolutePath(); each != null; each = each.getParent()) {

@@ -96,7 +96,7 @@ record ProductionSteps(
     List<String> commands = new ArrayList<>();
     // Outside Git, the secrets goal assumes that the manifests are deployed, and creates no backup
     // password.
-    if (!GitCheckout.isWorkingTree(module.paths().base())) {
+    if (!GitCheckout.acceptsGitCommands(module.paths().base())) {
       commands.add("git init -b main");
     }
     commands.add(goal("generate", Map.of()));
