@@ -1,8 +1,9 @@
 package io.github.kafkak3s;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -179,15 +180,27 @@ class PackageDependenciesTest {
       .resideInAPackage(ROOT_PACKAGE_PREFIX + "brokers..");
 
   @ArchTest
-  static final ArchRule renderersAskForFeaturesInsteadOfVersions = noClasses()
+  static final ArchRule modelAndRenderersDoNotKnowVersions = noClasses()
       .that()
-      .resideInAnyPackage(
-          ROOT_PACKAGE_PREFIX + "compiler.render..", ROOT_PACKAGE_PREFIX + "compiler.cluster..")
-      .and()
-      .doNotHaveSimpleName("VersionAnnotations")
+      .resideInAnyPackage("..compiler.render..", "..compiler.cluster..")
       .should()
-      .dependOnClassesThat(resideInAPackage(ROOT_PACKAGE_PREFIX + "compiler.legacy..")
-          .or(assignableTo(ROOT_PACKAGE_PREFIX + "compiler.version.Version")));
+      .dependOnClassesThat(resideInAnyPackage(
+              "..compiler.legacy..",
+              "..compiler.previous..",
+              "..compiler.upgrade..",
+              "..compiler.version..")
+          .and(not(nameMatching(".*[.](BundledProgram([$]Jar)?|RestarterAbility)"))));
+
+  @ArchTest
+  static final ArchRule renderersAskOnlyOnceForTheMode = noClasses()
+      .that()
+      .resideInAPackage("..compiler.render..")
+      .and()
+      .doNotHaveSimpleName("Mode")
+      .should()
+      .callMethod(ROOT_PACKAGE_PREFIX + "compiler.cluster.Cluster", "hasAgent")
+      .orShould()
+      .accessField(ROOT_PACKAGE_PREFIX + "compiler.spec.KafkaSpec", "AGENT");
 
   @ArchTest
   static final ArchRule outputAndPlansDoNotDependOnWhichVersionIsNewest = noClasses()

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param files the cluster definition of each bundle, by bundle directory
  * @param sourceMaps the source map of each bundle, by bundle directory
  * @param clusters the resolved cluster of each bundle, by bundle directory
+ * @param versions the versions of each bundle, by bundle directory
  * @param allClusters the cluster definitions of all environments, including those without a bundle
  * @param environments the environment names; empty if the file declares none
  * @param images the content of images.txt, which lists the fully qualified images of all bundles,
@@ -37,6 +39,7 @@ public record Compilation(
     Map<String, KafkaFile> files,
     Map<String, SourceMap> sourceMaps,
     Map<String, Cluster> clusters,
+    Map<String, OutputVersions> versions,
     List<KafkaFile> allClusters,
     List<String> environments,
     String images,
@@ -49,12 +52,17 @@ public record Compilation(
     files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
     sourceMaps = Map.copyOf(sourceMaps);
     clusters = Collections.unmodifiableMap(new LinkedHashMap<>(clusters));
+    versions = Map.copyOf(versions);
     allClusters = List.copyOf(allClusters);
     environments = List.copyOf(environments);
     extraManifestSources = Map.copyOf(extraManifestSources);
     notes = List.copyOf(notes);
     findings = Map.copyOf(findings);
     environmentConflicts = Collections.unmodifiableMap(new LinkedHashMap<>(environmentConflicts));
+  }
+
+  public OutputVersions versionsOf(Cluster cluster) {
+    return versions.get(cluster.directory());
   }
 
   /** Returns the files that kafka.yaml includes, which are the same for all environments. */
@@ -75,6 +83,7 @@ public record Compilation(
         Map.of(environment, files.get(environment)),
         Map.of(environment, sourceMaps.get(environment)),
         Map.of(environment, clusters.get(environment)),
+        Map.of(environment, versions.get(environment)),
         allClusters,
         environments,
         images,

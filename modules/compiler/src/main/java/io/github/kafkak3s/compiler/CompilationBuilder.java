@@ -8,6 +8,7 @@ import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LintSpec;
 import io.github.kafkak3s.compiler.spec.TeamFile;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.EnvironmentAdvice;
 import io.github.kafkak3s.core.diagnostics.Finding;
@@ -38,6 +39,7 @@ final class CompilationBuilder {
   private final Map<String, KafkaFile> sources = new LinkedHashMap<>();
   private final Map<String, SourceMap> sourceMaps = new HashMap<>();
   private final Map<String, Cluster> resolved = new LinkedHashMap<>();
+  private final Map<String, OutputVersions> versions = new HashMap<>();
   private final SortedSet<String> images = new TreeSet<>();
   private final Map<String, String> copies = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -100,6 +102,7 @@ final class CompilationBuilder {
     sources.put(file.directory(), file);
     sourceMaps.put(file.directory(), new SourceMap(file, rendering.objects()));
     resolved.put(file.directory(), rendering.cluster().get());
+    versions.put(file.directory(), rendering.versions().orElseThrow());
     namespaces.addBundle(file, bundle);
   }
 
@@ -120,6 +123,7 @@ final class CompilationBuilder {
         sources,
         sourceMaps,
         resolved,
+        versions,
         clusters,
         advice.environments(),
         String.join("\n", images) + "\n",

@@ -4,8 +4,10 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.cluster.Confirmation;
 import io.github.kafkak3s.compiler.legacy.DowngradeChain;
+import io.github.kafkak3s.compiler.legacy.OlderDefaults;
 import io.github.kafkak3s.compiler.previous.ManifestPool;
 import io.github.kafkak3s.compiler.previous.PreviousBundle;
+import io.github.kafkak3s.compiler.previous.VersionAnnotations;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.ObjectPatch;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
  * @param file the cluster as declared in kafka.yaml
  * @param cluster the resolved cluster; empty if resolution failed, in which case there are no
  *     objects
+ * @param versions the versions of the output; empty if none could be selected
  * @param objects the Kubernetes objects, with the user's patches applied
  * @param files the serialized objects by file name
  * @param findings the errors and warnings
@@ -40,6 +43,7 @@ import java.util.TreeMap;
 record RenderedCluster(
     KafkaFile file,
     Optional<Cluster> cluster,
+    Optional<OutputVersions> versions,
     List<RenderedObject> objects,
     Map<String, ManifestFile> files,
     Findings findings,
@@ -47,7 +51,8 @@ record RenderedCluster(
   static RenderedCluster failed(KafkaFile file, Finding error) {
     Findings findings = new Findings();
     findings.add(error);
-    return new RenderedCluster(file, Optional.empty(), List.of(), Map.of(), findings, List.of());
+    return new RenderedCluster(
+        file, Optional.empty(), Optional.empty(), List.of(), Map.of(), findings, List.of());
   }
 
   /** Resolves a cluster, renders it in the given versions, and writes its objects as text. */
@@ -63,12 +68,17 @@ record RenderedCluster(
     // A new cluster has no held retention to confirm.
     List<Confirmation> deletions =
         previous.versions().isEmpty() ? List.of() : options.confirmedDeletions();
+    OlderDefaults defaults = new OlderDefaults(versions);
     Optional<Cluster> cluster = new ClusterResolver(file, catalogues, findings, notes)
-        .resolve(versions, previous.state(), deletions);
+        .resolve(defaults, defaults.complete(previous.state()), deletions);
     List<RenderedObject> objects = cluster.isEmpty()
         ? List.of()
         : Renderer.render(
-            cluster.get(), patches(file), new DowngradeChain(cluster.get()), findings);
+            cluster.get(),
+            patches(file),
+            new DowngradeChain(cluster.get(), versions),
+            object -> VersionAnnotations.addTo(object, cluster.get(), versions),
+            findings);
     String accepted = options.acceptedRuleIds().getOrDefault(file.directory(), "");
     AcceptedChanges.addAnnotation(
         AcceptedChanges.join(previous.acceptedRuleIds(), accepted), objects);
@@ -83,7 +93,8 @@ record RenderedCluster(
     Map<String, ManifestFile> committed = previous.files().files();
     files.replaceAll(
         (name, generated) -> pool.add(generated, Optional.ofNullable(committed.get(name))));
-    return new RenderedCluster(file, cluster, objects, files, findings, notes);
+    return new RenderedCluster(
+        file, cluster, Optional.of(versions), objects, files, findings, notes);
   }
 
   private static List<ObjectPatch> patches(KafkaFile file) {

@@ -52,32 +52,32 @@ class AutomaticUpgradesTest {
     return ReleasedBundle.sample()
         .map(bundle -> bundle.toDynamicTest(() -> {
           writeReleasedProject(bundle, project);
-          OutputVersions released = cluster().versions();
+          OutputVersions released = versions();
           editKafkaYaml(
               project,
               text -> text.replaceAll("(?m)^ +restart: .*\n", "")
                   .replace("\nspec:\n", "\nspec:\n  restart: incident\n"));
 
-          assertEquals(released, cluster().versions());
+          assertEquals(released, versions());
         }));
   }
 
   @Test
   void switchLeavesAllUpgradesToTheGoal() throws IOException {
     writeReleasedProject(WITH_OLDER_PROGRAMS, project);
-    OutputVersions released = cluster().versions();
+    OutputVersions released = versions();
     addSpecFields(project, "automaticUpgrades: false\nlogging: {root: WARN}");
     editKafkaYaml(project, text -> text.replace("partitions: 4", "partitions: 5"));
 
     generate(project, UpgradeScope.FORMAT_GUARD);
-    assertEquals(released, cluster().versions());
+    assertEquals(released, versions());
 
     generate(project, UpgradeScope.PROGRAMS);
-    assertEquals(List.of(), new OutdatedParts(cluster()).withoutRestart());
-    assertEquals(released.level(), cluster().versions().level());
+    assertEquals(List.of(), new OutdatedParts(cluster(), versions()).withoutRestart());
+    assertEquals(released.level(), versions().level());
 
     generate(project, UpgradeScope.PROGRAMS_AND_PODS);
-    assertEquals(Upgrades.newestFormedWith(released.level()), cluster().versions());
+    assertEquals(Upgrades.newestFormedWith(released.level()), versions());
   }
 
   @Test
@@ -110,7 +110,7 @@ class AutomaticUpgradesTest {
   void agentUpdateNeedsNoNewDefaultsVersion(String field, UpgradeScope scope, boolean isUpdated)
       throws IOException {
     writeReleasedProject(WITH_OLDER_PROGRAMS, project);
-    ReleasedProgram olderAgent = cluster().versions().releasedJars().get(BundledProgram.NODE);
+    ReleasedProgram olderAgent = versions().releasedJars().get(BundledProgram.NODE);
     PreviousBundle previous = newestDefaultsWith(olderAgent);
     addSpecFields(project, field);
 
@@ -121,7 +121,10 @@ class AutomaticUpgradesTest {
     assertTrue(podTemplateOf(previous.files().withFiles(next.files()))
         .toString()
         .contains(expected.sha256()));
-    assertEquals(!isUpdated, new OutdatedParts(next.cluster().orElseThrow()).hasOlderPodDefaults());
+    assertEquals(
+        !isUpdated,
+        new OutdatedParts(next.cluster().orElseThrow(), next.versions().orElseThrow())
+            .hasOlderPodDefaults());
   }
 
   /** Simulates a release that has the plugin's defaults version, but another agent. */
@@ -164,5 +167,9 @@ class AutomaticUpgradesTest {
 
   private Cluster cluster() {
     return compileProject(project).clusters().values().iterator().next();
+  }
+
+  private OutputVersions versions() {
+    return compileProject(project).versions().values().iterator().next();
   }
 }

@@ -14,6 +14,7 @@ import io.github.kafkak3s.compiler.cluster.CommittedTopics;
 import io.github.kafkak3s.compiler.cluster.PreviousState;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
 import io.github.kafkak3s.compiler.cluster.Topic;
+import io.github.kafkak3s.compiler.legacy.OlderDefaults;
 import io.github.kafkak3s.compiler.plan.Planner;
 import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.previous.ParentCommit;
@@ -26,9 +27,11 @@ import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.InputRules;
+import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.manifests.bundle.Bundle;
 import io.github.kafkak3s.manifests.bundle.GeneratedFileMarkers;
 import io.github.kafkak3s.manifests.bundle.ManifestFile;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,13 +107,15 @@ class PreviousBundleTest {
     assertEquals(compilation.bundles(), again.bundles());
     compilation.clusters().forEach((name, cluster) -> {
       PreviousBundle read = read(cluster);
-      assertSameVersions(cluster, read.versions().orElseThrow());
+      assertSameVersions(
+          cluster, compilation.versionsOf(cluster), read.versions().orElseThrow());
       assertSameState(cluster, read.state());
       assertEquals(moves.get(name), ReplicaMoves.of(again.clusters().get(name)));
     });
   }
 
-  private static void assertSameVersions(Cluster cluster, OutputVersions read) {
+  private static void assertSameVersions(
+      Cluster cluster, OutputVersions written, OutputVersions read) {
     Map<Part, Boolean> isPresent = Map.of(
         Part.PODS,
         true,
@@ -130,10 +135,12 @@ class PreviousBundleTest {
         cluster.hasDeclaredVolumes());
     Stream.of(Part.values())
         .filter(isPresent::get)
-        .forEach(part -> assertEquals(cluster.versions().of(part), read.of(part), part.name()));
-    assertEquals(
-        cluster.detectsBootstrapAutomatically(),
-        read.detectsBootstrapAutomatically(cluster.release()));
+        .forEach(part -> assertEquals(written.of(part), read.of(part), part.name()));
+    if (cluster.hasAgent() && cluster.release().isAtLeast(Threshold.GUARDED_FORMAT)) {
+      assertEquals(
+          cluster.detectsBootstrapAutomatically(),
+          new OlderDefaults(read).agentParts().contains(AgentPart.FORMAT_GUARD));
+    }
   }
 
   private static void assertSameState(Cluster cluster, PreviousState read) {

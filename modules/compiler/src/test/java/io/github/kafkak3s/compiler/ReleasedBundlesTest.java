@@ -150,7 +150,7 @@ class ReleasedBundlesTest {
     String notes = moved.remove(NOTES_FILE);
     ObjectSizes.assertApplicable(moved);
     String effects = VersionSelector.describeChanges(
-        bundle.level(), next.clusters().values().iterator().next().versions());
+        bundle.level(), next.versions().values().iterator().next());
     // A version can change nothing for a cluster, such as one with the agent.
     if (!effects.isEmpty()) {
       assertEquals(

@@ -20,6 +20,7 @@ import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlLimits;
@@ -79,8 +80,9 @@ class UpgradeTest {
     assertEquals(filesOf(upgraded), filesOf(checked));
     assertEquals(filesOf(upgraded), filesOf(upgrade(UpgradeScope.PROGRAMS)));
     for (Cluster cluster : checked.clusters().values()) {
-      assertEquals(List.of(), new OutdatedParts(cluster).withoutRestart());
-      assertEquals(List.of(), new OutdatedParts(cluster).knownBugs());
+      assertEquals(
+          List.of(), new OutdatedParts(cluster, checked.versionsOf(cluster)).withoutRestart());
+      assertEquals(List.of(), new OutdatedParts(cluster, checked.versionsOf(cluster)).knownBugs());
     }
   }
 
@@ -95,9 +97,11 @@ class UpgradeTest {
     Compilation checked = compileProject(project);
     assertEquals(upgraded, filesOf(checked));
     Cluster cluster = checked.clusters().values().iterator().next();
-    assertEquals(to, cluster.versions().level().number());
-    assertEquals(from, cluster.versions().initialLevel().number());
-    assertEquals(from != 6, UpgradeNotes.limitations(cluster).isEmpty());
+    assertEquals(to, checked.versionsOf(cluster).level().number());
+    assertEquals(from, checked.versionsOf(cluster).initialLevel().number());
+    assertEquals(
+        from != 6,
+        UpgradeNotes.limitations(cluster, checked.versionsOf(cluster)).isEmpty());
   }
 
   /** Defaults version 13 was released with a newer backup program, but no newer provisioner. */
@@ -105,10 +109,11 @@ class UpgradeTest {
   void unchangedProvisionerKeepsItsVersionBesideNewerBackupProgram() throws IOException {
     writeReleasedProject(new ReleasedBundle("clock-safe-backups", Level.PARTIAL_FAILURES), project);
 
-    Cluster cluster = compileProject(project).clusters().values().iterator().next();
+    OutputVersions versions =
+        compileProject(project).versions().values().iterator().next();
 
-    assertEquals(ProgramVersion.REMEMBERED_PEERS, cluster.versions().provisioner());
-    assertEquals(ProgramVersion.PEER_CHECKS, cluster.versions().ofJars(BundledProgram.BACKUP));
+    assertEquals(ProgramVersion.REMEMBERED_PEERS, versions.provisioner());
+    assertEquals(ProgramVersion.PEER_CHECKS, versions.ofJars(BundledProgram.BACKUP));
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
 import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +63,9 @@ class WithoutAgentTest {
 
     assertNoTraceOfAgent(generate(project, UpgradeScope.NONE));
     assertEquals(withAgent, cluster().nodes());
-    assertEquals(List.of(), UpgradeNotes.limitations(cluster()));
-    assertFalse(new OutdatedParts(cluster()).hasOlderPodDefaults());
+    OutputVersions versions = compileProject(project).versionsOf(cluster());
+    assertEquals(List.of(), UpgradeNotes.limitations(cluster(), versions));
+    assertFalse(new OutdatedParts(cluster(), versions).hasOlderPodDefaults());
   }
 
   @Test

@@ -14,7 +14,6 @@ import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
 import io.github.kafkak3s.compiler.transition.Transitions;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.diagnostics.SourceLocation;
@@ -71,7 +70,6 @@ final class AccessProject {
     CaseFiles.replaceContents(output.resolve(bundle.directory()), bundle.files());
     Cluster cluster = ClusterResolver.resolve(
             compilation.allClusters().get(0),
-            Upgrades.NEWEST,
             new OptionCatalogues(),
             new Findings(),
             new ArrayList<>())

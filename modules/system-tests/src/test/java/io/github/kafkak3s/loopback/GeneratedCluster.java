@@ -23,7 +23,6 @@ import io.github.kafkak3s.compiler.previous.CommittedBundles;
 import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.spec.SourceFiles;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.certificates.CertificateAuthority;
 import io.github.kafkak3s.core.certificates.TlsIdentity;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -177,7 +176,6 @@ public final class GeneratedCluster implements AutoCloseable {
         bundle.files().values().stream().map(GeneratedCluster::parseManifest).toList();
     cluster = ClusterResolver.resolve(
             compilation.files().get(bundle.directory()),
-            Upgrades.NEWEST,
             new OptionCatalogues(),
             findings,
             new ArrayList<>())

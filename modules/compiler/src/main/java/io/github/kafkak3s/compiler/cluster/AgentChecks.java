@@ -6,7 +6,6 @@ import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.Field;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
 
@@ -17,20 +16,17 @@ record AgentChecks(Cluster cluster, Findings findings) {
   void check() {
     checkSwitch(
         KafkaSpec.AUTOMATIC_RECOVERY,
-        Feature.OPTIONAL_RECOVERY,
         "A hung disk or an offline partition then waits for an administrator");
-    checkSwitch(
-        KafkaSpec.REJECT_WRITES_ON_FULL_DISKS,
-        Feature.SPACE_GUARD,
-        "A broker then exits when its disk is full");
+    checkSwitch(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS, "A broker then exits when its disk is full");
+
     checkOAuth();
     cluster.backup().ifPresent(this::checkAutomaticRestore);
-    cluster.pools().stream().filter(cluster::probesWithKafkaTool).forEach(this::checkProbeMemory);
+    cluster.pools().stream().filter(cluster::replicatesTo).forEach(this::checkProbeMemory);
   }
 
-  private void checkSwitch(Field<KafkaSpec, Boolean> field, Feature feature, String cost) {
+  private void checkSwitch(Field<KafkaSpec, Boolean> field, String cost) {
     Located<Boolean> written = cluster.spec().get(field);
-    if (written.isExplicit() && written.value() && !cluster.versions().allows(feature)) {
+    if (written.isExplicit() && written.value()) {
       findings.add(
           NEEDS_AGENT,
           written.location(),
@@ -40,8 +36,7 @@ record AgentChecks(Cluster cluster, Findings findings) {
   }
 
   private void checkOAuth() {
-    if (cluster.spec().find(KafkaSpec.OAUTH).isPresent()
-        && !cluster.versions().allows(Feature.RESERVED_TOKEN_NAMES)) {
+    if (cluster.spec().find(KafkaSpec.OAUTH).isPresent()) {
       findings.add(
           NEEDS_AGENT,
           cluster.spec().get(KafkaSpec.OAUTH).location(),

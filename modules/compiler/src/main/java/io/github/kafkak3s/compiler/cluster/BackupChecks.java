@@ -8,11 +8,11 @@ import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kubernetes.Quantity;
+import java.util.Optional;
 
 /** Validates {@code backup} and {@code restore} against the rest of the cluster. */
 record BackupChecks(Cluster cluster, Findings findings) {
@@ -75,9 +75,11 @@ record BackupChecks(Cluster cluster, Findings findings) {
               : "set \"whenLost: wait\", or upgrade to Kafka %s and then remove \"bootstrap: false\""
                   .formatted(Threshold.GUARDED_FORMAT.since()));
     }
-    if ((backup.restoresAutomatically() || backup.restore().isPresent())
-        && cluster.has(Feature.SIMULTANEOUS_BACKUPS)
-        && !cluster.release().isAtLeast(Threshold.CLEANER_KEEPS_LAST_BATCH)) {
+    Optional<Threshold> unmet = cluster
+        .defaults()
+        .restoreThreshold()
+        .filter(oldest -> !cluster.release().isAtLeast(oldest));
+    if ((backup.restoresAutomatically() || backup.restore().isPresent()) && unmet.isPresent()) {
       findings.add(
           WRONG_TYPE,
           cluster.spec().get(KafkaSpec.VERSION).location(),
@@ -85,7 +87,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
                   + "Consumers then never reach the end offset of that topic")
               .formatted(cluster.release().version()),
           "set spec.version to %s or later. That version can also restore backups that earlier versions made"
-              .formatted(Threshold.CLEANER_KEEPS_LAST_BATCH.since()));
+              .formatted(unmet.get().since()));
     }
   }
 

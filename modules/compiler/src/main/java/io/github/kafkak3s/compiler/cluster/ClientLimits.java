@@ -16,11 +16,11 @@ import java.util.Map;
  * @param config the user's config, whose values take precedence and which the limits must agree
  *     with
  */
-record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig config) {
-  static final long MIB = 1 << 20;
-  static final String MAX_CONNECTIONS = "max.connections";
-  static final String REQUEST_POOL = "queued.max.request.bytes";
-  static final String REAUTHENTICATION = "connections.max.reauth.ms";
+public record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig config) {
+  public static final long MIB = 1 << 20;
+  public static final String MAX_CONNECTIONS = "max.connections";
+  public static final String REQUEST_POOL = "queued.max.request.bytes";
+  public static final String REAUTHENTICATION = "connections.max.reauth.ms";
 
   /** The heap size to which {@link #scaledToHeap} refers. */
   private static final int BASE_HEAP_MIB = 256;
@@ -51,7 +51,7 @@ record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig co
    * Returns the broker properties that the user has not set, in output order. They have no total
    * for connections: above it, Kafka closes active connections of every client listener.
    */
-  Map<String, String> properties() {
+  public Map<String, String> properties() {
     Map<String, Long> limits = new LinkedHashMap<>();
     long perAddress = Math.max(shareOfAddress(), MIN_CONNECTIONS_PER_ADDRESS);
     lowerDefault("max.connections.per.ip", perAddress, limits);
@@ -66,7 +66,7 @@ record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig co
     return withoutExplicitValues(limits);
   }
 
-  Map<String, String> withoutExplicitValues(Map<String, Long> limits) {
+  public Map<String, String> withoutExplicitValues(Map<String, Long> limits) {
     Map<String, String> properties = new LinkedHashMap<>();
     limits.forEach((name, value) -> properties.put(name, value.toString()));
     properties.keySet().removeAll(config.explicitValues().keySet());
@@ -74,18 +74,18 @@ record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig co
   }
 
   /** Returns the number of connections that the heap or the user's own limits allow. */
-  long connections() {
+  public long connections() {
     return config.explicitValues().containsKey(MAX_CONNECTIONS)
         ? config.longValue(MAX_CONNECTIONS)
         : Math.max(connectionsForHeap(), sumOfExplicitListenerLimits());
   }
 
   /** The limit per address also applies to other brokers, so it must never be tiny. */
-  long shareOfAddress() {
+  public long shareOfAddress() {
     return Math.max(connections(), MIN_CONNECTIONS) * PERCENT_PER_ADDRESS / 100;
   }
 
-  void limitExternalListeners(Map<String, Long> limits) {
+  public void limitExternalListeners(Map<String, Long> limits) {
     List<Listener> external = Listener.withPurpose(listeners, Listener.Purpose.EXTERNAL);
     for (Listener listener : external) {
       long share = connections() * PERCENT_FOR_EXTERNAL_LISTENERS / 100 / external.size();
@@ -111,7 +111,7 @@ record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig co
     return ListenerOption.prefix(listener.name()) + MAX_CONNECTIONS;
   }
 
-  void limitAuthentication(Map<String, Long> limits) {
+  public void limitAuthentication(Map<String, Long> limits) {
     // Kafka does not start unless the delay is shorter than the idle timeout.
     long idleMillis = config.longValue("connections.max.idle.ms");
     if (listeners.stream().anyMatch(Listener::isEncrypted)
@@ -127,23 +127,23 @@ record ClientLimits(int heapMebibytes, List<Listener> listeners, BrokerConfig co
    * Without a session limit, a connection outlives the removal of its password. However, each
    * re-authentication leaks a buffer of the request pool, if the user has enabled that.
    */
-  boolean limitsScramSessions() {
+  public boolean limitsScramSessions() {
     return listeners.stream().anyMatch(Listener::requiresPassword)
         && !config.explicitValues().containsKey(REAUTHENTICATION)
         && config.longValue(REQUEST_POOL) <= 0;
   }
 
-  void limitCleanerBuffer(int minMebibytesPerThread, Map<String, Long> limits) {
+  public void limitCleanerBuffer(int minMebibytesPerThread, Map<String, Long> limits) {
     long minimum = minMebibytesPerThread * config.longValue("log.cleaner.threads");
     lowerDefault(
         "log.cleaner.dedupe.buffer.size", Math.max(heapMebibytes / 16, minimum) * MIB, limits);
   }
 
-  long scaledToHeap(long baseValue) {
+  public long scaledToHeap(long baseValue) {
     return baseValue * heapMebibytes / BASE_HEAP_MIB;
   }
 
-  void lowerDefault(String name, long value, Map<String, Long> limits) {
+  public void lowerDefault(String name, long value, Map<String, Long> limits) {
     if (value < config.longValue(name)) {
       limits.put(name, value);
     }

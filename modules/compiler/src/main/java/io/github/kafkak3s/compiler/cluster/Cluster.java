@@ -6,11 +6,10 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.Metadata;
 import io.github.kafkak3s.compiler.spec.NetworkPolicySpec;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.kafka.ClusterIds;
 import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -24,7 +23,8 @@ import java.util.Set;
  * fields that need no computation from {@link #spec}.
  *
  * @param file the cluster as declared in kafka.yaml
- * @param versions the versions of the generated output
+ * @param defaults the values that kafka.yaml does not set
+ * @param agentParts the parts of the agent that the cluster may run; empty for unmodified Kafka
  * @param previous the state that the previous bundle records
  * @param confirmedDeletions the deletions of records that the user confirms in this run
  * @param release the Kafka release
@@ -39,7 +39,8 @@ import java.util.Set;
  */
 public record Cluster(
     KafkaFile file,
-    OutputVersions versions,
+    Defaults defaults,
+    Set<AgentPart> agentParts,
     PreviousState previous,
     List<Confirmation> confirmedDeletions,
     KafkaRelease release,
@@ -54,9 +55,14 @@ public record Cluster(
     return file.spec();
   }
 
-  /** Returns whether the versions of this cluster's bundle include a feature. */
-  public boolean has(Feature feature) {
-    return versions.has(feature);
+  /** Returns false if the cluster runs unmodified Kafka. */
+  public boolean hasAgent() {
+    return spec().value(KafkaSpec.AGENT);
+  }
+
+  /** Returns the parts of the agent that run in a pool's pods. */
+  public Set<AgentPart> agentPartsOf(Pool pool) {
+    return defaults.agentPartsOf(this, pool);
   }
 
   /** Returns the cluster's name, which is a valid DNS label. */
@@ -122,18 +128,21 @@ public record Cluster(
   public boolean restarterDeletesStuckJobs() {
     return spec().value(KafkaSpec.RESTARTER)
         && backup().filter(Backup::isScheduled).isPresent()
-        && has(Feature.REPLACEABLE_BACKUP_JOBS)
-        && has(Feature.STUCK_JOB_DELETION);
+        && defaults.can(Ability.DELETE_STUCK_JOBS);
   }
 
-  /**
-   * Returns whether the bundle contains a Namespace object. With the current defaults, the system
-   * namespaces {@code default} and {@code kube-*} are never included.
-   */
+  /** Returns whether the restarter restarts the Kafka pods after a certificate is renewed. */
+  public boolean restartsAfterRenewal() {
+    return hasRestarter()
+        && security.isPresent()
+        && !hasAgent()
+        && defaults.can(Ability.RESTART_AFTER_RENEWAL);
+  }
+
+  /** Returns whether the bundle contains a Namespace object. */
   public boolean includesNamespaceObject() {
-    boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
     return spec().value(KafkaSpec.NAMESPACE).value(KafkaSpec.NamespaceSpec.CREATE)
-        && (!isKubernetes || !has(Feature.NO_SYSTEM_NAMESPACES));
+        && defaults.systemNamespaces().stream().noneMatch(namespace()::matches);
   }
 
   /** Returns the namespaces that may connect to client listeners; empty for every namespace. */
@@ -167,7 +176,7 @@ public record Cluster(
   /** Only the provisioner resumes the retention that a restore has suspended. */
   private boolean needsProvisionerAfterRestore() {
     return backup().isPresent()
-        && has(Feature.CONTINUOUS_PROVISIONER)
+        && defaults.can(Ability.RESUME_RETENTION)
         && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
   }
 
@@ -199,7 +208,7 @@ public record Cluster(
   /** Returns whether this change raises the default replication factor of the running cluster. */
   private boolean raisesDefaultReplicationFactor() {
     CommittedQuorumState formed = previous.quorum();
-    return has(Feature.PROVISIONER_DEPLOYMENT)
+    return defaults.can(Ability.ADD_REPLICAS)
         && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS_PROPERTY))
         && formed.defaultReplicationFactor()
             < Integer.parseInt(
@@ -209,16 +218,12 @@ public record Cluster(
 
   /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
   public boolean detectsBootstrapAutomatically() {
-    return versions.detectsBootstrapAutomatically(release);
+    return agentParts.contains(AgentPart.FORMAT_GUARD);
   }
 
   /** Returns whether the brokers reject writes before their disks are full. */
   public boolean hasSpaceGuard() {
-    return hasSpaceGuard(spec(), versions);
-  }
-
-  static boolean hasSpaceGuard(KafkaSpec spec, OutputVersions versions) {
-    return versions.has(Feature.SPACE_GUARD) && spec.value(KafkaSpec.REJECT_WRITES_ON_FULL_DISKS);
+    return agentParts.contains(AgentPart.SPACE_GUARD);
   }
 
   /** Returns whether an external listener presents a certificate of its own. */
@@ -229,37 +234,12 @@ public record Cluster(
 
   /** Returns whether Kafka has certificates, and loads renewed ones without a restart. */
   public boolean reloadsCertificates() {
-    return security.isPresent() && has(Feature.CERTIFICATE_RELOAD);
+    return security.isPresent() && agentParts.contains(AgentPart.CERTIFICATE_RELOAD);
   }
 
   /** Returns whether the pool's pods have replicas that can be behind those of another broker. */
   public boolean replicatesTo(Pool pool) {
     return pool.has(Role.BROKER) && brokers().size() > 1;
-  }
-
-  /**
-   * Returns whether the pool's readiness probe runs {@code kafka-topics}, for lack of the agent.
-   */
-  public boolean probesWithKafkaTool(Pool pool) {
-    return !versions.allows(Feature.READINESS_AGENT) && replicatesTo(pool);
-  }
-
-  /** Returns whether the readiness probe of every pod runs a script that watches Kafka's files. */
-  public boolean hasLiveReadinessScript() {
-    return has(Feature.LIVE_READINESS_SCRIPT) && nodes().size() > 1;
-  }
-
-  /** Returns whether the Kafka nodes keep the DNS answers for their peers during an outage. */
-  public boolean keepsStaleDnsAnswers() {
-    return has(Feature.STALE_DNS_ANSWERS) && nodes().size() > 1;
-  }
-
-  /**
-   * Returns false if the disks cannot have files of the agent. Older bundles do not record that.
-   */
-  public boolean mayHaveRunAgent() {
-    return previous.agentUse() != AgentUse.NOT_RECORDED
-        || !Feature.GUARDED_EMPTY_DISKS.isIn(versions.initialLevel());
   }
 
   public boolean hasDeclaredVolumes() {
@@ -353,6 +333,6 @@ public record Cluster(
    * Returns whether {@code bootstrap: true} is unsafe after the first start, for lack of the agent.
    */
   public boolean needsAgentToStayBootstrapping() {
-    return !versions.allows(Feature.FORMAT_GUARD) && controllers().size() > 1;
+    return !hasAgent() && controllers().size() > 1;
   }
 }

@@ -12,7 +12,6 @@ import io.github.kafkak3s.compiler.spec.NetworkPolicySpec;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.TargetSpec;
 import io.github.kafkak3s.compiler.spec.UserSpec;
-import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
@@ -30,9 +29,11 @@ import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.kubernetes.ApiVersions;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Resolves a cluster from kafka.yaml by applying the defaults and computing the node ids, names,
@@ -69,18 +70,14 @@ public final class ClusterResolver {
 
   /** Resolves a cluster that has no previous bundle. Returns empty if an error was reported. */
   public static Optional<Cluster> resolve(
-      KafkaFile file,
-      OutputVersions versions,
-      OptionCatalogues catalogues,
-      Findings findings,
-      List<String> notes) {
+      KafkaFile file, OptionCatalogues catalogues, Findings findings, List<String> notes) {
     return new ClusterResolver(file, catalogues, findings, notes)
-        .resolve(versions, PreviousState.NONE, List.of());
+        .resolve(Defaults.NEWEST, PreviousState.NONE, List.of());
   }
 
   /** Returns the cluster, or empty if an error was reported. */
   public Optional<Cluster> resolve(
-      OutputVersions versions, PreviousState previous, List<Confirmation> confirmedDeletions) {
+      Defaults defaults, PreviousState previous, List<Confirmation> confirmedDeletions) {
     int earlierErrors = findings.errorCount();
     Optional<KafkaRelease> known = resolveRelease();
     List<Listener> listeners = new ListenerResolver(spec, findings).resolve();
@@ -104,12 +101,21 @@ public final class ClusterResolver {
     security.ifPresent(
         each -> new ReservedPrincipals(spec, file.name(), findings).check(each, listeners));
     String reference = image.map(Image::reference).orElse("");
+    Set<AgentPart> agentParts = AgentParts.resolve(spec, release, defaults);
     List<Pool> resolved = new PoolResolver(
-            file, versions, previous.quorum(), release, catalogue, listeners, security, findings)
+            file,
+            defaults,
+            agentParts,
+            previous.quorum(),
+            release,
+            catalogue,
+            listeners,
+            security,
+            findings)
         .resolve(reference);
     new ExposureResolver(spec, findings).checkExternalPorts(listeners, resolved);
     rejectUnknownPodsInReformat(resolved);
-    if (versions.detectsBootstrapAutomatically(release)
+    if (agentParts.contains(AgentPart.FORMAT_GUARD)
         && !spec.value(KafkaSpec.REFORMAT).isEmpty()) {
       notes.add(
           "spec.reformat no longer has any effect, so you can remove it. A controller with an "
@@ -128,7 +134,8 @@ public final class ClusterResolver {
         : new TopicResolver(spec, catalogue, resolved, findings).resolve();
     Cluster cluster = new Cluster(
         file,
-        versions,
+        defaults,
+        agentParts,
         previous,
         confirmedDeletions,
         release,
@@ -144,8 +151,10 @@ public final class ClusterResolver {
       BrokerConfig broker = new BrokerConfig(cluster.brokers().get(0).options(), catalogue);
       new QuotaChecks(cluster, broker, findings).check(security.get());
     }
-    new AgentChecks(cluster, findings).check();
-    new ScaledQuorumChecks(cluster, findings).check();
+    if (!cluster.hasAgent()) {
+      new AgentChecks(cluster, findings).check();
+      new ScaledQuorumChecks(cluster, findings).check();
+    }
     ServiceMeshCheck.check(cluster, findings);
     new DrainChecks(cluster, findings, notes).check();
     notes.addAll(budgetNotes);

@@ -28,10 +28,7 @@ record NodeOptions(
     Set<Role> roles,
     Optional<String> zone,
     Storage storage,
-    Map<String, String> retention,
-    Map<String, String> compaction,
-    Map<String, String> flush,
-    Map<String, String> clientLimits,
+    Map<String, String> brokerDefaults,
     Map<String, String> config,
     Replication replication) {
   /** Merges {@code spec.config} with a pool's config. The pool's values take precedence. */
@@ -104,10 +101,7 @@ record NodeOptions(
       options.put("auto.create.topics.enable", "false");
     }
     options.putAll(replication.options());
-    options.putAll(clientLimits);
-    options.putAll(retention);
-    options.putAll(compaction);
-    options.putAll(flush);
+    options.putAll(brokerDefaults);
     options.putAll(config);
     if (security.isPresent()) {
       SecurityOptions.mergeConfigProviders(options, config);

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param declaredVolumes the volumes of all its pods; empty if the storage class creates them
  * @param replication the replication settings of its nodes
  * @param resources CPU, memory and heap of the Kafka container
- * @param jvmOptions additional JVM options, none containing a space
+ * @param jvmOptions the JVM options that kafka.yaml requires, none containing a space
  */
 public record Pool(
     String name,

@@ -8,8 +8,6 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.StorageSpec;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.diagnostics.CompilerRules;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
@@ -17,13 +15,12 @@ import io.github.kafkak3s.core.kafka.KafkaRelease;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.core.kafka.Voter;
-import io.github.kafkak3s.core.kubernetes.Quantity;
 import io.github.kafkak3s.manifests.nodes.AgentPart;
-import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import io.github.kafkak3s.manifests.objects.StorageClass;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +30,8 @@ import java.util.TreeMap;
 /** Resolves the node pools: node ids, names, addresses, the quorum and each node's Kafka config. */
 record PoolResolver(
     KafkaFile file,
-    OutputVersions versions,
+    Defaults defaults,
+    Set<AgentPart> agentParts,
     CommittedQuorumState committedQuorum,
     KafkaRelease release,
     OptionCatalogue catalogue,
@@ -180,10 +178,12 @@ record PoolResolver(
     }
     Quorum kept = Quorum.of(List.copyOf(voters.values()), committedQuorum, release);
     boolean mayGrow =
-        (!file.spec().value(KafkaSpec.BOOTSTRAP) || versions.detectsBootstrapAutomatically(release))
-            && versions.has(Feature.QUORUM_GROWTH)
+        (!file.spec().value(KafkaSpec.BOOTSTRAP) || agentParts.contains(AgentPart.FORMAT_GUARD))
+            && defaults.can(Ability.ADD_CONTROLLERS)
             && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));
-    if (kept.isDynamic() && versions.has(Feature.GUARDED_EMPTY_DISKS)) {
+    if (kept.isDynamic()
+        && !file.spec().value(KafkaSpec.AGENT)
+        && defaults.can(Ability.REFORMAT_FIRST_CONTROLLER)) {
       return kept.withSafeVoterLists(
           Located.withoutLocations(file.spec().value(KafkaSpec.REFORMAT)));
     }
@@ -200,13 +200,13 @@ record PoolResolver(
     Map<String, String> config =
         NodeOptions.mergeConfigs(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
     Replication replication = Replication.of(release, brokers, config);
-    Map<String, String> retention = retentionDefaults(
-        numbered,
-        new BrokerConfig(config, catalogue),
-        storage,
-        replication.defaultTopicReplicasPerBroker(config, brokers));
+
     Pool.Resources resources =
         new ResourceResolver(pool, findings).resolve(numbered.roles().contains(Role.BROKER));
+    Map<String, String> brokerDefaults = numbered.roles().contains(Role.BROKER)
+        ? brokerDefaults(
+            config, resources, storage, replication.defaultTopicReplicasPerBroker(config, brokers))
+        : Map.of();
     NodeOptions options = new NodeOptions(
         file.name(),
         security,
@@ -215,10 +215,7 @@ record PoolResolver(
         numbered.roles(),
         pool.optionalValue(PoolSpec.ZONE),
         storage,
-        retention,
-        compactionLimits(numbered, storage),
-        flushDefaults(numbered, config),
-        clientLimits(numbered, resources, config),
+        brokerDefaults,
         config,
         replication);
     List<ClusterNode> nodes = new ArrayList<>();
@@ -241,25 +238,19 @@ record PoolResolver(
         jvmOptions(numbered));
   }
 
-  /** Returns the retention and segment sizes, which reused disks never get. */
-  private Map<String, String> retentionDefaults(
-      PoolWithNodeIds pool, BrokerConfig config, Storage storage, int partitions) {
-    if (!pool.roles().contains(Role.BROKER)
-        || !versions.has(Feature.RETENTION_BY_DISK_SIZE)
-        || file.spec().existingLogDir().isPresent()) {
-      return Map.of();
-    }
-    Map<String, String> retention =
-        DefaultRetention.defaultRetentionProperties(config, storage, partitions);
-    return versions.has(Feature.SMALL_SEGMENTS)
-        ? DefaultSegmentSize.addTo(retention, config, storage)
-        : retention;
-  }
-
-  private Map<String, String> compactionLimits(PoolWithNodeIds pool, Storage storage) {
-    return pool.roles().contains(Role.BROKER) && versions.has(Feature.BOUNDED_COMPACTION)
-        ? CompactionLimits.properties(Quantity.of(storage.size()))
-        : Map.of();
+  private Map<String, String> brokerDefaults(
+      Map<String, String> config, Pool.Resources resources, Storage storage, int partitions) {
+    BrokerConfig declared = new BrokerConfig(config, catalogue);
+    BrokerDefaults broker = new BrokerDefaults(
+        declared,
+        new ClientLimits(resources.heapMebibytes(), listeners, declared),
+        storage,
+        partitions,
+        file.spec().existingLogDir().isPresent(),
+        acceptsTokens());
+    Map<String, String> properties = new LinkedHashMap<>();
+    defaults.brokerProperties(broker).forEach(properties::putAll);
+    return properties;
   }
 
   private static Storage resolveStorage(StorageSpec spec) {
@@ -282,67 +273,13 @@ record PoolResolver(
         .resolve();
   }
 
-  /**
-   * Makes a new cluster sync before it acknowledges, unless the user has chosen a timed flush. A
-   * cluster that reuses the disks of a running cluster is not new.
-   */
-  private Map<String, String> flushDefaults(PoolWithNodeIds pool, Map<String, String> config) {
-    boolean syncs = pool.roles().contains(Role.BROKER)
-        && versions.has(Feature.SYNC_BEFORE_ACKNOWLEDGING)
-        && file.spec().existingLogDir().isEmpty()
-        && !config.containsKey("log.flush.scheduler.interval.ms");
-    return syncs ? Map.of("log.flush.interval.messages", "1") : Map.of();
-  }
-
-  private Map<String, String> clientLimits(
-      PoolWithNodeIds pool, Pool.Resources resources, Map<String, String> config) {
-    if (!pool.roles().contains(Role.BROKER) || !versions.has(Feature.CLIENT_LIMITS)) {
-      return Map.of();
-    }
-    BrokerConfig declared = new BrokerConfig(config, catalogue);
-    ClientLimits limits = new ClientLimits(resources.heapMebibytes(), listeners, declared);
-    return versions.has(Feature.LISTENER_LIMITS)
-        ? limits.properties()
-        : new Defaults10Limits(limits, acceptsTokens()).properties();
-  }
-
   private boolean acceptsTokens() {
     return security.isPresent() && listeners.stream().anyMatch(security.get()::acceptsTokens);
   }
 
   private List<String> jvmOptions(PoolWithNodeIds pool) {
     List<String> options = new ArrayList<>();
-    if (versions.has(Feature.EXIT_ON_OUT_OF_MEMORY)) {
-      // Kafka catches the error, and would keep running without the threads that it has hit.
-      options.add("-XX:+ExitOnOutOfMemoryError");
-    }
-    if (versions.has(Feature.JVM_RECOVERY)) {
-      options.add(AgentPart.JVM_RECOVERY.enablingOption());
-    }
-    if (versions.has(Feature.DISK_WATCHDOG)) {
-      options.add(AgentPart.DISK_WATCHDOG.enablingOption());
-    }
-    if (versions.has(Feature.PRODUCER_ID_LIMIT) && pool.roles().contains(Role.BROKER)) {
-      options.add(AgentPart.PRODUCER_ID_LIMIT.enablingOption());
-    }
-    if (versions.has(Feature.PEER_ADDRESSES)) {
-      options.add(AgentPart.PEER_ADDRESSES.enablingOption());
-      options.add(PeerHostsFile.SHORT_CACHE_OPTION);
-    }
-    if (versions.has(Feature.PEER_CHECKS)) {
-      options.add(AgentPart.PEER_CHECKS.enablingOption());
-    }
-    if (versions.has(Feature.START_PROGRESS)) {
-      options.add(AgentPart.START_PROGRESS.enablingOption());
-    }
-    if (pool.roles().contains(Role.BROKER) && Cluster.hasSpaceGuard(file.spec(), versions)) {
-      options.add(AgentPart.SPACE_GUARD.enablingOption());
-    }
-    // With older defaults, the option restarts every pod, which brings the defaults that read it.
-    if (!file.spec().value(KafkaSpec.AUTOMATIC_RECOVERY)
-        && versions.allows(Feature.OPTIONAL_RECOVERY)) {
-      options.add(AgentPart.AUTOMATIC_RECOVERY.disablingOption());
-    }
+
     if (pool.roles().contains(Role.BROKER) && acceptsTokens()) {
       options.add(security.get().oauth().get().allowedUrlsJvmOption());
     }

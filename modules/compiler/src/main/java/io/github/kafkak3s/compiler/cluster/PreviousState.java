@@ -24,7 +24,12 @@ public record PreviousState(
       CommittedPlacement.NONE,
       TopicHistory.NONE,
       List.of(),
-      AgentUse.NOT_RECORDED,
+      AgentUse.NEVER,
       true,
       Set.of());
+
+  public PreviousState withAgentUse(AgentUse use) {
+    return new PreviousState(
+        quorum, placement, topics, agentConfigMaps, use, mayBeUnformed, cipherSuites);
+  }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
  * @param settings the settings for ordinary topics and for each internal topic
  */
 public record Replication(List<Setting> settings) {
-  static final String DEFAULT_FACTOR = "default.replication.factor";
+  public static final String DEFAULT_FACTOR = "default.replication.factor";
   private static final String PARTITIONS = "num.partitions";
   static final String MIN_ISR = "min.insync.replicas";
   static final String OFFSETS_FACTOR = "offsets.topic.replication.factor";

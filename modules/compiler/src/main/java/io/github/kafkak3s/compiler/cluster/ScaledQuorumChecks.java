@@ -1,21 +1,19 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import static io.github.kafkak3s.core.diagnostics.InputRules.NEEDS_AGENT;
+
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Findings;
-import io.github.kafkak3s.core.diagnostics.Rule;
-import io.github.kafkak3s.core.diagnostics.RuleTable;
 import io.github.kafkak3s.core.diagnostics.Severity;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 
 /** Checks that a scaled-up quorum without the agent can replace the disk of a controller. */
 record ScaledQuorumChecks(Cluster cluster, Findings findings) {
-  private static final Rule NEEDS_AGENT = RuleTable.rule("KK0021");
 
   void check() {
-    if (cluster.hasDynamicQuorum() && !cluster.versions().hasAgent()) {
+    if (cluster.hasDynamicQuorum()) {
       checkRelease();
       cluster.spec().value(KafkaSpec.REFORMAT).forEach(this::checkReformat);
     }
@@ -44,8 +42,8 @@ record ScaledQuorumChecks(Cluster cluster, Findings findings) {
         .noneMatch(node -> node.podName().equals(pod.value()) && node.isOnlyVoter())) {
       return;
     }
-    boolean needsUpgrade =
-        cluster.previous().quorum().isDynamic() && !cluster.has(Feature.GUARDED_EMPTY_DISKS);
+    // If the quorum is already dynamic, the newest defaults have removed this voter list.
+    boolean needsUpgrade = cluster.previous().quorum().isDynamic();
     findings.add(
         NEEDS_AGENT,
         pod.location(),

@@ -1,7 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
 import io.github.kafkak3s.compiler.spec.Authentication;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.CertificateReload;
 import io.github.kafkak3s.core.kafka.ListenerOption;
 import io.github.kafkak3s.core.kafka.ParsedJaasConfig;
@@ -70,13 +69,11 @@ public final class SecurityOptions {
    */
   public static Map<String, String> tokenValidatorProperties(Cluster cluster, Pool pool) {
     Map<String, String> options = new LinkedHashMap<>();
-    if (cluster.has(Feature.RESERVED_TOKEN_NAMES)) {
-      for (Listener listener : cluster.listeners()) {
-        String name = ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY;
-        if (pool.nodes().stream()
-            .anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
-          options.put(name, TokenValidation.HANDLER_CLASS);
-        }
+    for (Listener listener : cluster.listeners()) {
+      String name = ListenerOption.prefix(listener.name()) + TokenValidation.HANDLER_PROPERTY;
+      if (pool.nodes().stream()
+          .anyMatch(node -> OAuth.KAFKA_VALIDATOR.equals(node.options().get(name)))) {
+        options.put(name, TokenValidation.HANDLER_CLASS);
       }
     }
     return options;

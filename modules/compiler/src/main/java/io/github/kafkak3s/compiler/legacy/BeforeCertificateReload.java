@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import io.github.kafkak3s.compiler.render.AgentFormatScript;
 import io.github.kafkak3s.compiler.render.CertificateRenderer;
 import io.github.kafkak3s.compiler.render.FormatScript;
 import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.compiler.render.MonitoringRenderer;
-import io.github.kafkak3s.compiler.render.Probes;
 import io.github.kafkak3s.compiler.render.Volumes;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +23,6 @@ import java.util.Map;
  * restart to load the renewed certificate.
  */
 record BeforeCertificateReload(Cluster cluster) implements Downgrade {
-  /** Fills in a format script template, omitting the steps that copy Kafka's config file. */
-  static String formatScriptWithoutConfigCopy(String template, Cluster cluster, Pool pool) {
-    return FormatScript.fillPlaceholders(
-        template.replace("@restarted@", "").replace("@exec@", "exec "), cluster, pool);
-  }
 
   @Override
   public void downgradeStatefulSet(StatefulSet set, Pool pool) {
@@ -43,12 +38,11 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
 
   @Override
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
-    String script =
-        formatScriptWithoutConfigCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
-    map.getData().put(FormatScript.SCRIPT_KEY, script);
-    if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.runsReadinessAgent(cluster, pool)) {
-      map.setBinaryData(Map.of());
-    }
+    String template = new AgentFormatScript(cluster, pool)
+        .templateStartingWith("")
+        .replace("@storage-tool@", "exec @storage-tool@");
+    map.getData()
+        .put(FormatScript.SCRIPT_KEY, FormatScript.fillPlaceholders(template, cluster, pool));
   }
 
   @Override
@@ -63,7 +57,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
       }
       certificate.setSpec(spec);
     } else if (object.getKind().equals("PrometheusRule")) {
-      String alerts = MonitoringRenderer.readTemplate("alerts.yaml")
+      String alerts = MonitoringRenderer.readTemplate(cluster, "alerts.yaml")
           + Downgrade.readResource("certificate-alert-6.yaml");
       Downgrade.setSpec(object, MonitoringRenderer.fillPlaceholders(alerts, cluster));
     }

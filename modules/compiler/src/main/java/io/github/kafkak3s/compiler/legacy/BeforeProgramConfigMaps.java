@@ -20,12 +20,11 @@ import java.util.List;
  * CPU limit.
  */
 record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
-  static boolean isNodeJarConfigMap(Cluster cluster, HasMetadata object) {
-    return object instanceof ConfigMap
-        && object
-            .getMetadata()
-            .getName()
-            .equals(JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE));
+  @Override
+  public boolean includes(HasMetadata object) {
+    String name = JarConfigMapRenderer.configMapName(cluster, BundledProgram.NODE);
+    return !(object instanceof ConfigMap
+        && object.getMetadata().getName().matches(name + "(\\.[0-9]+)?"));
   }
 
   /**
@@ -59,9 +58,7 @@ record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
       exporter.getSpec().getTemplate().getSpec().getContainers().forEach(Downgrade::removeCpuLimit);
     }
     if (object.getKind().equals(AdmissionPolicyRenderer.POLICY_KIND)) {
-      Downgrade.setSpec(
-          object,
-          withoutNodeJarConfigMap(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
+      Downgrade.editSpec(object, json -> withoutNodeJarConfigMap(json, cluster));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.compiler.legacy;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -8,7 +7,6 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.ExporterRenderer;
 import io.github.kafkak3s.compiler.render.MonitoringRenderer;
-import java.util.Map;
 
 /**
  * Undoes defaults version 4, except for the provisioner, which {@link ProvisionerJob} handles. In
@@ -40,16 +38,11 @@ record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
           .forEach(rule -> rule.setFrom(rule.getFrom().stream()
               .filter(peer -> !policy.getSpec().getPodSelector().equals(peer.getPodSelector()))
               .toList()));
-    } else if (object instanceof ConfigMap map
-        && name.equals(MonitoringRenderer.dashboardName(cluster))) {
-      String file = map.getData().keySet().iterator().next();
-      map.setData(Map.of(file, loadMonitoringTemplate("dashboard-3.json")));
-    } else if (object.getKind().equals("PrometheusRule")) {
-      Downgrade.setSpec(object, loadMonitoringTemplate("alerts-3.yaml"));
-    }
-  }
 
-  private String loadMonitoringTemplate(String resource) {
-    return MonitoringRenderer.fillPlaceholders(Downgrade.readResource(resource), cluster);
+    } else if (object.getKind().equals("PrometheusRule")) {
+      Downgrade.setSpec(
+          object,
+          MonitoringRenderer.fillPlaceholders(Downgrade.readResource("alerts-3.yaml"), cluster));
+    }
   }
 }

@@ -33,9 +33,7 @@ record BeforeSaferStartup(Cluster cluster) implements Downgrade {
   public void downgradeConfigMap(ConfigMap map, Pool pool) {
     String template = Downgrade.readResource("format-first.sh");
     map.getData()
-        .put(
-            FormatScript.SCRIPT_KEY,
-            BeforeCertificateReload.formatScriptWithoutConfigCopy(template, cluster, pool));
+        .put(FormatScript.SCRIPT_KEY, FormatScript.fillPlaceholders(template, cluster, pool));
   }
 
   @Override

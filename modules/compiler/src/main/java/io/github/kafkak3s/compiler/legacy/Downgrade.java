@@ -12,10 +12,19 @@ import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.ExporterRenderer;
 import io.github.kafkak3s.compiler.render.GenericObject;
 import io.github.kafkak3s.core.diagnostics.Resources;
+import io.github.kafkak3s.core.yaml.JsonWriter;
 import java.util.function.UnaryOperator;
 
 /** Undoes one change of the generated output, by modifying rendered objects in place. */
 interface Downgrade {
+  default boolean includes(HasMetadata object) {
+    return true;
+  }
+
+  default boolean hashesNameOf(HasMetadata object) {
+    return true;
+  }
+
   default void downgradeStatefulSet(StatefulSet set, Pool pool) {}
 
   default void downgradeConfigMap(ConfigMap map, Pool pool) {}
@@ -57,6 +66,11 @@ interface Downgrade {
   /** Replaces the spec of an untyped object with the given YAML. */
   static void setSpec(HasMetadata object, String yaml) {
     ((GenericObject) object).setSpec(GenericObject.parseSpec(yaml));
+  }
+
+  /** Rewrites the spec of an untyped object as JSON, with sorted keys. */
+  static void editSpec(HasMetadata object, UnaryOperator<String> edit) {
+    setSpec(object, edit.apply(JsonWriter.write(((GenericObject) object).getSpec())));
   }
 
   static String readResource(String name) {

@@ -3,12 +3,14 @@ package io.github.kafkak3s.compiler.legacy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.render.Containers;
 import io.github.kafkak3s.compiler.render.MountPaths;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
+import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +27,19 @@ record OnePassProvisioner(Cluster cluster) implements Downgrade {
       PodSpec pod = deployment.getSpec().getTemplate().getSpec();
       pod.setInitContainers(List.of(provisionerContainer("--apply")));
       pod.setContainers(List.of(idleContainer(), moverContainer()));
+      requirePasswordSecrets(pod);
+    }
+  }
+
+  /** Makes the pod wait for the Secrets of all users. */
+  static void requirePasswordSecrets(PodSpec pod) {
+    for (Volume volume : pod.getVolumes()) {
+      if (volume.getName().equals("passwords")) {
+        List<?> sources =
+            (List<?>) YamlTrees.valueAt(volume.getAdditionalProperties(), "projected", "sources");
+        sources.forEach(
+            source -> ((Map<?, ?>) YamlTrees.valueAt(source, "secret")).remove("optional"));
+      }
     }
   }
 

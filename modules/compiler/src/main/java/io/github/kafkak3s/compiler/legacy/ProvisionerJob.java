@@ -34,9 +34,8 @@ final class ProvisionerJob {
     return map;
   }
 
-  static ConfigMap renderStateConfigMap(Cluster cluster) {
-    ConfigMap map = ProvisionRenderer.renderStateConfigMap(
-        cluster, 0, ProvisionState.renderDesiredState(cluster));
+  static ConfigMap renderStateConfigMap(Cluster cluster, String state) {
+    ConfigMap map = ProvisionRenderer.renderStateConfigMap(cluster, 0, state);
     map.setImmutable(true);
     return map;
   }
@@ -58,6 +57,7 @@ final class ProvisionerJob {
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "100m", "memory", "256Mi"), Map.of("memory", "256Mi")));
     PodSpec pod = ProvisionRenderer.renderPodSpec(cluster, List.of(state), program);
+    OnePassProvisioner.requirePasswordSecrets(pod);
     pod.setRestartPolicy("Never");
     pod.setContainers(List.of(container));
     spec.put(

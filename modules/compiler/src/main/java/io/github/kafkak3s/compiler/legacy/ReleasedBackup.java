@@ -20,7 +20,7 @@ import java.util.Map;
  * for another reason.
  */
 record ReleasedBackup(Cluster cluster) implements Downgrade {
-  private static final String SETTINGS_KEY = "backup.properties";
+  static final String SETTINGS_KEY = "backup.properties";
 
   @Override
   public void downgradeNonPoolObject(HasMetadata object) {

@@ -9,13 +9,14 @@ import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
 import io.github.kafkak3s.compiler.render.ProvisionRenderer;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import java.util.List;
 
 /**
  * Restores the provisioner of defaults versions 4 to 7. A bundle keeps the older provisioner and
  * its committed jar until another change modifies the provisioner's Deployment.
  */
-record ReleasedProvisioner(Cluster cluster) implements Downgrade {
+record ReleasedProvisioner(Cluster cluster, OutputVersions versions) implements Downgrade {
   @Override
   public void downgradeNonPoolObject(HasMetadata object) {
     String name = object.getMetadata().getName();
@@ -24,7 +25,7 @@ record ReleasedProvisioner(Cluster cluster) implements Downgrade {
     } else if (object instanceof Deployment deployment
         && name.equals(ProvisionRenderer.deploymentName(cluster))) {
       restoreInitContainerPod(deployment.getSpec().getTemplate().getSpec());
-      if (!cluster.isScaledUp() && !cluster.has(Feature.IN_SYNC_READINESS)) {
+      if (!cluster.isScaledUp() && !versions.has(Feature.IN_SYNC_READINESS)) {
         deployment.getSpec().setProgressDeadlineSeconds(null);
       }
     }

@@ -2,6 +2,11 @@ package io.github.kafkak3s.compiler.legacy;
 
 /** The descriptions of older jars, which lack some abilities of the current programs. */
 final class ShortJarHeaders {
+  static final String RESTARTER_WITHOUT_RENEWALS = """
+      restarter.jar calls the Kubernetes API, and does not connect to Kafka. It can:
+      - evict or delete outdated Kafka pods
+      - delete backup Jobs that cannot start""";
+
   private ShortJarHeaders() {}
 
   static String describe(String fileName) {

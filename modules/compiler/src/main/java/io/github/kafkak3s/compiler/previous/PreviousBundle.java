@@ -7,7 +7,6 @@ import io.github.kafkak3s.compiler.cluster.PreviousState;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
 import io.github.kafkak3s.compiler.render.AcceptedChanges;
 import io.github.kafkak3s.compiler.render.JarConfigMapRenderer;
-import io.github.kafkak3s.compiler.render.VersionAnnotations;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.version.BundledProgram;
@@ -97,7 +96,7 @@ public record PreviousBundle(
     boolean isRecorded = configMaps.stream()
         .flatMap(map -> map.node().textAt("data", "format.policy").lines())
         .anyMatch(AgentUse.POLICY_LINE::equals);
-    return isRecorded ? AgentUse.FORMER : AgentUse.NOT_RECORDED;
+    return isRecorded ? AgentUse.FORMER : AgentUse.NEVER;
   }
 
   private static List<String> agentConfigMaps(KafkaFile file, BundleFiles files) {

@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler.previous;
 
 import io.github.kafkak3s.compiler.render.AdmissionPolicyRenderer;
 import io.github.kafkak3s.compiler.render.MembershipAnnotations;
-import io.github.kafkak3s.compiler.render.VersionAnnotations;
 import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.BundledProgram.Jar;

@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
@@ -60,11 +58,12 @@ public final class AdmissionPolicyRenderer {
         GenericObject.parseSpec(renderSpecYaml(cluster)));
   }
 
-  public static String renderSpecYaml(Cluster cluster) {
-    String template = Resources.readText(AdmissionPolicyRenderer.class, "admission-policy.yaml");
-    if (cluster.hasDeclaredVolumes() && cluster.has(Feature.POLICY_KEEPS_VOLUMES_BOUND)) {
+  private static String renderSpecYaml(Cluster cluster) {
+    String template =
+        cluster.defaults().template(AdmissionPolicyRenderer.class, "admission-policy.yaml");
+    if (cluster.hasDeclaredVolumes()) {
       template = template.replace("statefulsets/scale]", "statefulsets/scale, persistentvolumes]")
-          + Resources.readText(AdmissionPolicyRenderer.class, "volume-validation.yaml");
+          + cluster.defaults().template(AdmissionPolicyRenderer.class, "volume-validation.yaml");
     }
     return fillPlaceholders(template, cluster);
   }
@@ -100,7 +99,7 @@ public final class AdmissionPolicyRenderer {
       Cluster cluster, LegacyOutputHooks compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
     if (CHECKED_KINDS.contains(kind)) {
-      MembershipAnnotations.addTo(object, cluster);
+      MembershipAnnotations.addTo(object, cluster, compatibility.membershipAnnotations());
     }
 
     if (compatibility.isPrunedLast(kind)

@@ -3,8 +3,10 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.core.kafka.Role;
+import io.github.kafkak3s.manifests.nodes.AgentPart;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The defaults of a pool that depend on the user's patches. A pod without {@code node.jar} could
@@ -15,15 +17,26 @@ import io.github.kafkak3s.core.kafka.Role;
  * @param keepsPortProbe whether the TCP startup probe replaces the probe that follows progress
  */
 record AgentDefaults(boolean hasSpaceGuard, boolean keepsPortProbe) {
-  static AgentDefaults of(Cluster cluster, Pool pool, PatchApplier patches) {
-    boolean wantsGuard = cluster.hasSpaceGuard() && pool.has(Role.BROKER);
-    if (!cluster.has(Feature.START_PROGRESS)
+  /**
+   * Tries the patches with both startup probes.
+   *
+   * @param toTree returns the tree of a StatefulSet as the patches get it
+   */
+  static AgentDefaults of(
+      Cluster cluster,
+      Pool pool,
+      PatchApplier patches,
+      Function<StatefulSet, Map<String, Object>> toTree) {
+    Set<AgentPart> parts = cluster.agentPartsOf(pool);
+    boolean wantsGuard = parts.contains(AgentPart.SPACE_GUARD);
+    if (!parts.contains(AgentPart.START_PROGRESS)
         || !patches.hasPatchesFor("StatefulSet", pool.objectName())) {
       return new AgentDefaults(wantsGuard, false);
     }
     PatchApplier.Trial withProgress =
-        new AgentDefaults(wantsGuard, false).tryOn(cluster, pool, patches);
-    PatchApplier.Trial withPort = new AgentDefaults(wantsGuard, true).tryOn(cluster, pool, patches);
+        new AgentDefaults(wantsGuard, false).tryOn(cluster, pool, patches, toTree);
+    PatchApplier.Trial withPort =
+        new AgentDefaults(wantsGuard, true).tryOn(cluster, pool, patches, toTree);
     boolean keepsPortProbe = withPort.errors() == withProgress.errors()
         ? !PatchedKafkaContainer.of(withProgress.patched()).supportsProgressProbe()
         : withPort.errors() < withProgress.errors();
@@ -45,7 +58,11 @@ record AgentDefaults(boolean hasSpaceGuard, boolean keepsPortProbe) {
     return set;
   }
 
-  private PatchApplier.Trial tryOn(Cluster cluster, Pool pool, PatchApplier patches) {
-    return patches.tryOn(ObjectTree.of(renderStatefulSet(cluster, pool, "unknown")));
+  private PatchApplier.Trial tryOn(
+      Cluster cluster,
+      Pool pool,
+      PatchApplier patches,
+      Function<StatefulSet, Map<String, Object>> toTree) {
+    return patches.tryOn(toTree.apply(renderStatefulSet(cluster, pool, "unknown")));
   }
 }

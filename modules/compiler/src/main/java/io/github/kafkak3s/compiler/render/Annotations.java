@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Helpers for adding annotations to rendered objects. */
-final class Annotations {
+public final class Annotations {
   private Annotations() {}
 
   /**
@@ -22,7 +22,7 @@ final class Annotations {
   }
 
   /** Adds an annotation unless it is already set or the object has no metadata. */
-  static void addIfAbsent(Map<String, Object> object, String key, String value) {
+  public static void addIfAbsent(Map<String, Object> object, String key, String value) {
     if (object.get("metadata") instanceof Map<?, ?> old) {
       Map<String, Object> metadata = copyOf(old);
       Map<String, Object> annotations =

@@ -107,11 +107,7 @@ final class BackupPod {
   /** Returns a pod that accesses Kafka and the repository, and mounts no broker volumes. */
   PodSpec buildKafkaClient() {
     mountCertificate();
-    return buildWithoutBrokerVolumes();
-  }
 
-  /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
-  PodSpec buildWithoutBrokerVolumes() {
     SchedulingRenderer.applyPodFields(
         PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     return build();

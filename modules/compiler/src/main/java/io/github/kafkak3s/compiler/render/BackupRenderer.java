@@ -11,7 +11,6 @@ import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.yaml.Json;
 import java.time.Duration;
 import java.util.List;
@@ -64,11 +63,9 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, names)));
       // Suspend pruning during a restore, so that the backups that it needs do not expire.
       add.accept(renderNightlyCronJob("prune", "47 3", backup.restore().isPresent(), names));
-      if (cluster.has(Feature.BACKUP_VERIFICATION)) {
-        add.accept(renderNightlyCronJob("verify", "37 5", false, names));
-        if (!isClusterStopped()) {
-          var unused = addWithHashedName.apply(renderCheckJob(names));
-        }
+      add.accept(renderNightlyCronJob("verify", "37 5", false, names));
+      if (!isClusterStopped()) {
+        var unused = addWithHashedName.apply(renderCheckJob(names));
       }
       if (backup.restoresAutomatically()) {
         addRecoverCronJob(renderRecoverCronJob(names), add, addWithHashedName);
@@ -91,8 +88,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       HasMetadata cronJob,
       Consumer<HasMetadata> add,
       Function<HasMetadata, String> addWithHashedName) {
-    if (!cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)
-        || cluster.restarterDeletesStuckJobs()
+    if (cluster.restarterDeletesStuckJobs()
         || cronJob.getMetadata().getName().length() > MAX_NAME_LENGTH_BEFORE_HASH) {
       add.accept(cronJob);
     } else {
@@ -141,10 +137,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    */
   private HasMetadata renderNightlyCronJob(
       String command, String time, boolean isSuspended, List<String> settings) {
-    BackupPod builder = new BackupPod(cluster, backup, command, settings);
-    PodSpec pod = cluster.has(Feature.MAINTENANCE_BEFORE_FIRST_BACKUP)
-        ? builder.buildKafkaClient()
-        : builder.buildWithoutBrokerVolumes();
+    PodSpec pod = new BackupPod(cluster, backup, command, settings).buildKafkaClient();
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, 1);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
@@ -190,9 +183,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         .buildColocatedWithBroker(cluster.brokers().get(0));
     pod.setRestartPolicy("Never");
     Map<String, Object> job = renderJobSpec(pod, retries);
-    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
-      job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
-    }
+    job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     return job;
   }
 
@@ -208,11 +199,9 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   private HasMetadata renderJob(ObjectMeta metadata, Map<String, Object> job) {
-    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
-      // An overlay can change the immutable template without changing the hash in the Job's name.
-      metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
-      metadata.getLabels().putAll(jobLabels());
-    }
+    // An overlay can change the immutable template without changing the hash in the Job's name.
+    metadata.getAnnotations().put("kustomize.toolkit.fluxcd.io/force", "enabled");
+    metadata.getLabels().putAll(jobLabels());
     return new GenericObject("batch/v1", "Job", metadata, job);
   }
 
@@ -227,9 +216,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private HasMetadata renderCronJob(
       String name, String schedule, boolean isSuspended, Map<String, Object> job) {
     Map<String, Object> template = Json.object("spec", job);
-    if (cluster.has(Feature.REPLACEABLE_BACKUP_JOBS)) {
-      template.put("metadata", Map.of("labels", jobLabels()));
-    }
+    template.put("metadata", Map.of("labels", jobLabels()));
     Map<String, Object> spec = Json.object(
         "schedule",
         schedule,
@@ -251,8 +238,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
     List<String> cronJobs = cluster.brokers().stream()
         .map(broker -> Backup.cronJobName(broker.podName()))
         .toList();
-    String rules = MonitoringRenderer.readTemplate("backup-alerts.yaml")
-        .replace("@unlessFuture@", cluster.has(Feature.CLOCK_SAFE_BACKUPS) ? " < time() + 900" : "")
+    String rules = MonitoringRenderer.readTemplate(cluster, "backup-alerts.yaml")
         .replace("@verify@", cluster.name() + "-verify")
         .replace("@namespace@", cluster.namespace())
         .replace("@backups@", String.join("|", cronJobs))

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Backup;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
+import io.github.kafkak3s.compiler.cluster.Replication;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.spec.BackupRepository;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
@@ -12,7 +13,6 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.spec.RestoreSpec;
 import io.github.kafkak3s.compiler.spec.RestoreWaiver;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,11 +35,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
   List<ConfigMap> renderBackupConfigMaps() {
     BackupSpec spec = backup.spec();
     Map<String, String> settings = commonSettings(backup.clusterTag());
-    if (!cluster.has(Feature.LAST_BACKUP_KEPT)) {
-      settings.put("firstBroker", cluster.brokers().get(0).podName());
-    } else {
-      backup.siblingTags().forEach(tag -> settings.put("sibling/" + tag, "true"));
-    }
+    backup.siblingTags().forEach(tag -> settings.put("sibling/" + tag, "true"));
     cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
     if (backup
         .restore()
@@ -94,16 +90,14 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
           .ifPresent(count -> settings.put(prefix + "replicas", count.toString()));
       topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
     }
-    if (cluster.has(Feature.LAST_BACKUP_KEPT)) {
-      settings.put(
-          "defaultReplicas",
-          cluster
-              .brokers()
-              .get(0)
-              .options()
-              .getOrDefault("default.replication.factor", "1")
-              .strip());
-    }
+    settings.put(
+        "defaultReplicas",
+        cluster
+            .brokers()
+            .get(0)
+            .options()
+            .getOrDefault(Replication.DEFAULT_FACTOR, "1")
+            .strip());
     ReplicaMoves.of(cluster).drainingNodeIds().forEach(id -> settings.put("drain/" + id, "true"));
     cluster
         .spec()
@@ -118,9 +112,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
     settings.put("repository", BackupPod.resticRepository(backup.repository()));
     settings.put("cluster", clusterTag);
     settings.put("brokers", Integer.toString(cluster.brokers().size()));
-    if (!cluster.has(Feature.LAST_BACKUP_KEPT)) {
-      return settings;
-    }
+
     if (!clusterTag.equals(backup.clusterTag())) {
       settings.put("ownCluster", backup.clusterTag());
     }
@@ -156,8 +148,7 @@ record BackupSettingsRenderer(Cluster cluster, Backup backup) {
    * the number of parts, because a mix of two commits with different numbers could lack a topic.
    */
   private List<String> split(String text) {
-    if (text.length() <= StateParts.MAX_PART_LENGTH
-        || !cluster.has(Feature.SPLIT_BACKUP_SETTINGS)) {
+    if (text.length() <= cluster.defaults().maxBackupSettingsLength()) {
       return List.of(text);
     }
     List<String> parts = StateParts.splitByHash(

@@ -8,7 +8,9 @@ import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,6 +23,13 @@ import java.util.TreeSet;
  * and a pod that is waiting to format its disks rereads them.
  */
 final class ConfigChecksum {
+  /** The readiness probe also rereads its script on every run. */
+  private static final Set<String> REREAD_KEYS = Set.of(
+      FormatScript.SCRIPT_KEY,
+      FormatScript.POLICY_KEY,
+      BundledProgram.NODE.fileName(),
+      InSyncScript.FILE_NAME);
+
   private ConfigChecksum() {}
 
   /**
@@ -29,21 +38,19 @@ final class ConfigChecksum {
    *
    * @param rendered the ConfigMap before patching
    * @param patched the ConfigMap after patching
-   * @param withScript whether to include the format script
+   * @param includedScripts the keys of the scripts whose change restarts the pods
    */
   static String compute(
       Cluster cluster,
       Pool pool,
       Map<String, Object> rendered,
       Map<String, Object> patched,
-      boolean withScript) {
-    SortedMap<String, Object> content = entriesRequiringRestart(patched, withScript);
+      List<String> includedScripts) {
+    SortedMap<String, Object> content = entriesRequiringRestart(patched, includedScripts);
     Checksum checksum = new Checksum();
-    if (content.equals(entriesRequiringRestart(rendered, withScript))) {
+    if (content.equals(entriesRequiringRestart(rendered, includedScripts))) {
       addSharedConfig(checksum, cluster, pool);
-      if (withScript) {
-        checksum.add((String) content.get(FormatScript.SCRIPT_KEY));
-      }
+      includedScripts.forEach(key -> checksum.add((String) content.get(key)));
     } else {
       for (Map.Entry<String, Object> entry : content.entrySet()) {
         checksum.add(entry.getKey()).add(String.valueOf(entry.getValue()));
@@ -63,27 +70,16 @@ final class ConfigChecksum {
     checksum.add(LoggingFile.of(cluster, pool).text());
   }
 
-  /**
-   * Returns a ConfigMap's entries, except those that pods reread without a restart.
-   *
-   * @param withScript whether to include the format script, as bundles with an older defaults
-   *     version do
-   */
+  /** Returns a ConfigMap's entries, except those that pods reread without a restart. */
   private static SortedMap<String, Object> entriesRequiringRestart(
-      Map<String, Object> configMap, boolean withScript) {
+      Map<String, Object> configMap, List<String> includedScripts) {
     SortedMap<String, Object> content = new TreeMap<>();
     for (String field : new String[] {"data", "binaryData"}) {
       if (configMap.get(field) instanceof Map<?, ?> entries) {
         content.putAll(Annotations.copyOf(entries));
       }
     }
-    content.remove(FormatScript.POLICY_KEY);
-    content.remove(BundledProgram.NODE.fileName());
-    // The readiness probe rereads its script on every run, so a change needs no restart.
-    content.remove(InSyncScript.FILE_NAME);
-    if (!withScript) {
-      content.remove(FormatScript.SCRIPT_KEY);
-    }
+    content.keySet().removeIf(key -> REREAD_KEYS.contains(key) && !includedScripts.contains(key));
     return content;
   }
 

@@ -6,7 +6,6 @@ import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.PropertiesText;
 import io.github.kafkak3s.manifests.nodes.AuthorizerSettings;
-import io.github.kafkak3s.manifests.nodes.InSyncScript;
 import io.github.kafkak3s.manifests.nodes.SpaceGuard;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,13 +30,7 @@ final class ConfigMapRenderer {
           ProvisionState.CLIENT_PROPERTIES_KEY, ProvisionState.renderClientProperties(cluster));
     }
     data.put(logging.key(), logging.text());
-    data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
-    data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster, pool));
-    if (cluster.hasLiveReadinessScript()) {
-      data.put(InSyncScript.FILE_NAME, LiveReadinessRenderer.renderScript(cluster, pool));
-    } else if (cluster.probesWithKafkaTool(pool)) {
-      data.put(InSyncScript.FILE_NAME, InSyncScriptRenderer.renderScript(cluster));
-    }
+    data.putAll(Mode.of(cluster).scripts(pool));
     return createConfigMap(cluster, pool.configMapName(), data);
   }
 

@@ -13,13 +13,7 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
-import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.manifests.nodes.Agent;
-import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
-import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import io.github.kafkak3s.manifests.start.FreeSpaceCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +50,12 @@ public final class Containers {
 
   static Container renderFormatContainer(Cluster cluster, Pool pool) {
     Container container = createKafkaPodContainer("format", cluster);
-    container.setCommand(formatCommand(cluster));
+    container.setCommand(new ArrayList<>(List.of(
+        ENV_BINARY,
+        LOG_DIR_ASSIGNMENT,
+        "KAFKA_HEAP_OPTS=-Xmx128m",
+        "/bin/sh",
+        MountPaths.configFilePath(FormatScript.SCRIPT_KEY))));
     container.setArgs(List.of(MountPaths.CONFIG_COPY));
     container.setVolumeMounts(Volumes.formatContainerMounts(cluster, pool));
     // The limits of the init container depend only on its own pool, so that setting a CPU limit in
@@ -67,29 +66,19 @@ public final class Containers {
     return container;
   }
 
-  private static List<String> formatCommand(Cluster cluster) {
-    List<String> command = new ArrayList<>(
-        List.of(ENV_BINARY, LOG_DIR_ASSIGNMENT, "KAFKA_HEAP_OPTS=-Xmx128m", "/bin/sh"));
-    if (cluster.has(Feature.PEER_ADDRESSES)) {
-      // The script cannot make the copy. After a revert or a patch, the ConfigMap can have a script
-      // that does not match the pod, and the Kafka container cannot start without the copy.
-      command.addAll(List.of("-c", PeerHostsFile.COPY_COMMAND + " && exec /bin/sh \"$@\"", "sh"));
-    }
-    command.add(MountPaths.configFilePath(FormatScript.SCRIPT_KEY));
-    return command;
-  }
-
   static Container renderKafkaContainer(Cluster cluster, Pool pool) {
     Container container = createKafkaPodContainer("kafka", cluster);
     container.setCommand(kafkaCommand(cluster, pool));
-    container.setArgs(kafkaArguments(cluster, pool));
+    container
+        .getArgs()
+        .add(MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
     container.setVolumeMounts(Volumes.kafkaContainerMounts(cluster, pool));
     container.setPorts(renderPorts(cluster, pool));
     container.setResources(
         createResourceRequirements(pool.resources().requests(), pool.resources().limits()));
-    container.setStartupProbe(Probes.startupProbe(cluster, pool));
-    container.setReadinessProbe(Probes.readinessProbe(cluster, pool));
-    container.setLivenessProbe(Probes.livenessProbe(cluster, pool));
+    container.setStartupProbe(Probes.portStartupProbe(cluster, pool));
+    container.setReadinessProbe(Probes.portReadinessProbe(cluster, pool));
+    container.setLivenessProbe(Probes.portLivenessProbe(cluster, pool));
     return container;
   }
 
@@ -101,40 +90,18 @@ public final class Containers {
     command.add("KAFKA_HEAP_OPTS=-Xms" + heap + "m -Xmx" + heap + "m");
     command.add(GC_LOG_ASSIGNMENT);
     command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster, pool).jvmOption());
-    List<String> options = new ArrayList<>();
-    if (Probes.runsReadinessAgent(cluster, pool)) {
-      options.add(Probes.readinessAgentJvmOption());
-    }
-    if (cluster.keepsStaleDnsAnswers()) {
-      options.add(StaleDnsAnswers.JVM_OPTION);
-    }
+    Mode mode = Mode.of(cluster);
+    List<String> options = new ArrayList<>(mode.jvmOptions(pool));
     options.addAll(pool.jvmOptions());
     if (!options.isEmpty()) {
       command.add("KAFKA_OPTS=" + joinJvmOptions(options));
     }
-    if (cluster.reloadsCertificates()) {
-      command.add("CLASSPATH=" + MountPaths.configFilePath(BundledProgram.NODE.fileName()));
-    }
-    UsagePort.of(cluster).ifPresent(port -> command.add(Agent.PORT_VARIABLE + "=" + port));
-    if (cluster.has(Feature.FREE_SPACE_CHECK)) {
-      command.addAll(FreeSpaceCheck.command(
-          pool.storage().pvcTemplateNames().stream().map(Storage::mountPath).toList()));
-    }
+    command.addAll(mode.variables());
+    command.addAll(FreeSpaceCheck.command(
+        cluster.defaults().template(FreeSpaceCheck.class, FreeSpaceCheck.TEMPLATE),
+        pool.storage().pvcTemplateNames().stream().map(Storage::mountPath).toList()));
     command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
-  }
-
-  private static List<String> kafkaArguments(Cluster cluster, Pool pool) {
-    List<String> arguments = new ArrayList<>();
-    arguments.add(MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
-    if (cluster.reloadsCertificates()) {
-      SecurityOptions.certificateReloadProperties(
-              Volumes.listenersWithCustomCertificate(cluster, pool))
-          .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
-      SecurityOptions.tokenValidatorProperties(cluster, pool)
-          .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
-    }
-    return arguments;
   }
 
   /**
@@ -203,7 +170,7 @@ public final class Containers {
         .metrics()
         .flatMap(Metrics::jmxPort)
         .ifPresent(port -> ports.add(createPort(Metrics.PORT_NAME, port)));
-    UsagePort.of(cluster).ifPresent(port -> ports.add(createPort(UsagePort.NAME, port)));
+
     return ports;
   }
 

@@ -15,7 +15,6 @@ import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
-import io.github.kafkak3s.compiler.version.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,12 +99,10 @@ public final class ExporterRenderer {
 
   static Deployment render(Cluster cluster, Metrics metrics) {
     PodSpec running = PodTemplateRenderer.createRestrictedPodSpec(cluster);
-    Map<String, Located<Object>> fields = new LinkedHashMap<>();
-    if (cluster.has(Feature.EXPORTER_TOLERATIONS)) {
-      fields.putAll(PodSpecFields.provisionerSchedulingFields(cluster.spec()));
-      // The exporter has its own image, so it need not stay on the brokers' Kubernetes nodes.
-      fields.keySet().retainAll(List.of(SchedulingRenderer.TOLERATIONS));
-    }
+    Map<String, Located<Object>> fields =
+        new LinkedHashMap<>(PodSpecFields.provisionerSchedulingFields(cluster.spec()));
+    // The exporter has its own image, so it need not stay on the brokers' Kubernetes nodes.
+    fields.keySet().retainAll(List.of(SchedulingRenderer.TOLERATIONS));
     fields.putAll(metrics.spec().podFields());
     SchedulingRenderer.applyPodFields(fields, running);
     running.setContainers(List.of(renderContainer(cluster, metrics)));
@@ -171,7 +168,6 @@ public final class ExporterRenderer {
    */
   private static String tlsCheckTargets(Cluster cluster, Listener clients) {
     Stream<Listener> others = cluster.listeners().stream()
-        .filter(listener -> cluster.has(Feature.LISTENER_CERTIFICATE_ALERT))
         .filter(listener -> listener.exposure().flatMap(Exposure::certificate).isPresent());
     return Stream.concat(Stream.of(clients), others)
         .flatMap(listener -> cluster.brokers().stream()

@@ -3,17 +3,16 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.cluster.Defaults;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.compiler.version.OutputVersions;
-import io.github.kafkak3s.compiler.version.ReleasedProgram;
 import io.github.kafkak3s.core.yaml.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Renders the ConfigMaps of a {@link BundledProgram}, each with one jar and its digest. */
 public final class JarConfigMapRenderer {
@@ -23,11 +22,6 @@ public final class JarConfigMapRenderer {
       "\nSource, permissions and how to verify the SHA-256:"
           + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";
 
-  private static final String RELEASED_RESTARTER_HEADER = """
-      restarter.jar calls the Kubernetes API, and does not connect to Kafka. It can:
-      - evict or delete outdated Kafka pods
-      - delete backup Jobs that cannot start""";
-
   private JarConfigMapRenderer() {}
 
   public static String configMapName(Cluster cluster, BundledProgram program) {
@@ -35,12 +29,12 @@ public final class JarConfigMapRenderer {
   }
 
   public static String configMapName(String clusterName, BundledProgram program) {
-    return clusterName + "-" + program.packageName() + "-program";
+    return clusterName + Defaults.NEWEST.jarConfigMapSuffix(program, 1);
   }
 
   /** Returns the first jar of a program, in the version that a cluster runs. */
   public static BundledProgram.Jar selectJar(Cluster cluster, BundledProgram program) {
-    return cluster.versions().jars(program).get(0);
+    return cluster.defaults().jars(program).get(0);
   }
 
   /** Returns the ConfigMap of the first jar of a program. */
@@ -71,21 +65,14 @@ public final class JarConfigMapRenderer {
 
   /** Returns the names of a program's ConfigMaps, in the order of its jars. */
   static List<String> configMapNames(Cluster cluster, BundledProgram program) {
-    List<BundledProgram.Jar> jars = cluster.versions().jars(program);
-    List<String> names = new ArrayList<>(List.of(configMapName(cluster, program)));
-    for (int number = 2; number <= jars.size(); number++) {
-      // The dot keeps the name distinct from the ConfigMaps of pools.
-      names.add(
-          isPlacementJar(jars.get(number - 1))
-              ? cluster.name() + "-placement-program"
-              : configMapName(cluster, program) + "." + number);
-    }
-    return names;
+    return IntStream.rangeClosed(1, cluster.defaults().jars(program).size())
+        .mapToObj(number -> cluster.name() + cluster.defaults().jarConfigMapSuffix(program, number))
+        .toList();
   }
 
   /** Returns the ConfigMaps of all jars of a program except the first. */
   static List<ConfigMap> renderAdditional(Cluster cluster, BundledProgram program) {
-    List<BundledProgram.Jar> jars = cluster.versions().jars(program);
+    List<BundledProgram.Jar> jars = cluster.defaults().jars(program);
     List<String> names = configMapNames(cluster, program);
     List<ConfigMap> maps = new ArrayList<>();
     for (int index = 1; index < jars.size(); index++) {
@@ -96,14 +83,9 @@ public final class JarConfigMapRenderer {
 
   /** Returns the class path of a program, which omits the jars that a manifest names. */
   static String classPath(Cluster cluster, BundledProgram program) {
-    return cluster.versions().jars(program).stream()
-        .filter(jar -> jar.fileName().equals(program.fileName()) || isPlacementJar(jar))
-        .map(jar -> MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + jar.fileName())
+    return cluster.defaults().classPath(program).stream()
+        .map(jar -> MountPaths.PROVISIONER_JAR_DIRECTORY + "/" + jar)
         .collect(Collectors.joining(":"));
-  }
-
-  private static boolean isPlacementJar(BundledProgram.Jar jar) {
-    return jar.fileName().equals(ReleasedProgram.PLACEMENT_JAR);
   }
 
   static Volume renderVolume(Cluster cluster, BundledProgram program) {
@@ -128,23 +110,19 @@ public final class JarConfigMapRenderer {
 
   /** Returns whether the pods of a pool run any part of {@code node.jar}. */
   public static boolean needsNodeJar(Cluster cluster, Pool pool) {
-    return FormatScript.runsFormatGuard(cluster, pool)
-        || Probes.runsReadinessAgent(cluster, pool)
-        || (cluster.security().isPresent()
-            && cluster.versions().allows(Feature.CERTIFICATE_RELOAD));
+    return !cluster.agentPartsOf(pool).isEmpty();
   }
 
   /**
    * Returns the header comment for the manifest file of a program's ConfigMap, or an empty string
    * for any other object.
    */
-  static String fileHeaderComment(
-      Map<String, Object> object, OutputVersions versions, LegacyOutputHooks compatibility) {
+  static String fileHeaderComment(Map<String, Object> object, LegacyOutputHooks compatibility) {
     if (YamlTrees.valueAt(object, "metadata", "annotations", JAR_SHA256_ANNOTATION) != null
         && object.get("binaryData") instanceof Map<?, ?> data) {
       for (Object key : data.keySet()) {
         String jar = key.toString();
-        Optional<String> text = compatibility.jarDescription(jar).or(() -> describe(jar, versions));
+        Optional<String> text = compatibility.jarDescription(jar, describe(jar));
         if (text.isPresent()) {
           return text.get() + MANUAL_REFERENCE;
         }
@@ -153,18 +131,12 @@ public final class JarConfigMapRenderer {
     return "";
   }
 
-  private static Optional<String> describe(String jar, OutputVersions versions) {
-    if (jar.equals(BundledProgram.RESTARTER.fileName())
-        && versions.predates(Feature.RENEWAL_RESTARTS)) {
-      return Optional.of(RELEASED_RESTARTER_HEADER);
-    }
+  private static Optional<String> describe(String jar) {
     for (BundledProgram program : BundledProgram.values()) {
       if (jar.startsWith(program.packageName())) {
         String text = "%s %s. It can:\n- %s"
             .formatted(
-                program.fileName(),
-                program.access(),
-                String.join("\n- ", program.abilitiesIn(versions)));
+                program.fileName(), program.access(), String.join("\n- ", program.abilities()));
         return Optional.of(
             jar.equals(program.fileName())
                 ? text

@@ -2,7 +2,9 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak3s.compiler.cluster.Pool;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The extension points through which {@code compiler.legacy} turns the current output into the
@@ -17,9 +19,34 @@ public interface LegacyOutputHooks {
     String add(HasMetadata object);
   }
 
-  /** Returns the text that replaces the description of a jar in the header of its file. */
-  default Optional<String> jarDescription(String fileName) {
-    return Optional.empty();
+  /** Returns the description of a jar for the header of its file. */
+  default Optional<String> jarDescription(String fileName, Optional<String> current) {
+    return current;
+  }
+
+  /** Returns false if an object whose name would get a content hash keeps its plain name. */
+  default boolean hashesNameOf(HasMetadata object) {
+    return true;
+  }
+
+  /** Returns the provisioner's desired state, in parts that each fit into a ConfigMap. */
+  default List<String> stateParts(String state) {
+    return StateParts.split(state);
+  }
+
+  /** Returns the keys of the scripts in a pool's ConfigMap whose change restarts the pods. */
+  default List<String> scriptsInChecksum() {
+    return List.of();
+  }
+
+  /** Returns the keys of the {@link MembershipAnnotations} that the admission policy reads. */
+  default Set<String> membershipAnnotations() {
+    return MembershipAnnotations.ALL_KEYS;
+  }
+
+  /** Returns whether a patched variable is appended to the same variable in a command. */
+  default boolean appendsPatchedVariables() {
+    return true;
   }
 
   /** Returns whether the bundle contains the object. */

@@ -1,9 +1,9 @@
 package io.github.kafkak3s.compiler.render;
 
-import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
+import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.InSyncScript;
@@ -20,6 +20,9 @@ public final class LiveReadinessRenderer {
   /** The tool's heap that {@link InSyncScript#MIN_NON_HEAP_MEBIBYTES} allows for. */
   private static final int MIN_HEAP_MEBIBYTES = 64;
 
+  /** The timeout for the tool, which takes about 30 s on a busy single-board computer. */
+  private static final int TOOL_TIMEOUT_SECONDS = 50;
+
   private LiveReadinessRenderer() {}
 
   /**
@@ -27,15 +30,12 @@ public final class LiveReadinessRenderer {
    * follows the checks, so a pool also restarts if only the controllers' config changes its script.
    */
   static Probe renderProbe(Cluster cluster, Pool pool) {
-    Probe probe = new Probe();
-    probe.setExec(
-        new ExecAction(List.of("/bin/bash", MountPaths.configFilePath(InSyncScript.FILE_NAME))));
+    Probe probe =
+        Probes.execProbe(List.of("/bin/bash", MountPaths.configFilePath(InSyncScript.FILE_NAME)));
     Set<Check> waits = selectChecks(cluster, pool);
     waits.retainAll(Set.of(Check.METADATA, Check.VOLUMES));
     // The kubelet would kill only the shell, so the tool must time out first.
-    int timeout = InSyncScriptRenderer.TOOL_TIMEOUT_SECONDS
-        + waits.size() * LiveReadinessScript.WAIT_SECONDS
-        + 5;
+    int timeout = TOOL_TIMEOUT_SECONDS + waits.size() * LiveReadinessScript.WAIT_SECONDS + 5;
     return Probes.applyTimings(probe, 10, timeout, 2);
   }
 
@@ -51,10 +51,21 @@ public final class LiveReadinessRenderer {
             MountPaths.CONFIG,
             MountPaths.TMP,
             "/dev/shm",
-            InSyncScriptRenderer.PROCESS_STAT_FILE,
-            InSyncScriptRenderer.topicsCommand(cluster),
+            "/proc/1/stat",
+            topicsCommand(cluster),
             MIN_HEAP_MEBIBYTES + spare)
-        .text();
+        .text(cluster.defaults().template(LiveReadinessScript.class, LiveReadinessScript.TEMPLATE));
+  }
+
+  /** Returns the {@code kafka-topics} command line for the inter-broker listener. */
+  public static String topicsCommand(Cluster cluster) {
+    String tool =
+        "timeout " + TOOL_TIMEOUT_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
+    // Use the inter-broker listener, which every broker has even during a listener change.
+    boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
+    String client =
+        " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_PROPERTIES_KEY);
+    return tool + (isEncrypted ? client : "");
   }
 
   /** Returns a modifiable set. */

@@ -4,7 +4,6 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.LoggingSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.JsonLog;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import io.github.kafkak3s.core.kafka.PropertiesText;
@@ -39,25 +38,25 @@ record LoggingFile(String key, String text, String jvmOption) {
       String key = "log4j2.yaml";
       return new LoggingFile(
           key,
-          renderLog4j2Config(logging, rejectsWrites, hidesAclQueries(cluster)),
+          renderLog4j2Config(logging, rejectsWrites, unloggedRequests(cluster)),
           "-Dlog4j2.configurationFile=" + MountPaths.configFilePath(key));
     }
     String key = "log4j.properties";
     return new LoggingFile(
         key,
-        renderLog4j1Config(logging, rejectsWrites, hidesAclQueries(cluster)),
+        renderLog4j1Config(logging, rejectsWrites, unloggedRequests(cluster)),
         "-Dlog4j.configuration=file:" + MountPaths.configFilePath(key));
   }
 
   /** Without ACLs, the space guard fails ACL queries. Plain Kafka does too, but logs nothing. */
-  private static boolean hidesAclQueries(Cluster cluster) {
+  private static List<String> unloggedRequests(Cluster cluster) {
     boolean hasNoAcls = cluster.brokers().stream()
         .noneMatch(broker -> broker.options().containsKey(AuthorizerSettings.CLASS_NAME_PROPERTY));
-    return cluster.has(Feature.QUIET_ACL_REQUESTS) && hasNoAcls;
+    return hasNoAcls ? cluster.defaults().unloggedRequests() : List.of();
   }
 
   private static String renderLog4j2Config(
-      LoggingSpec logging, boolean rejectsWrites, boolean hidesAclQueries) {
+      LoggingSpec logging, boolean rejectsWrites, List<String> unlogged) {
     Map<String, Object> root =
         Json.object("level", logging.rootLevel(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
@@ -73,7 +72,7 @@ record LoggingFile(String key, String text, String jvmOption) {
         : Map.of("pattern", PATTERN);
     Map<String, Object> console = Json.object("name", "STDOUT", "PatternLayout", layout);
     if (rejectsWrites) {
-      console.put("Filters", spaceGuardFilters(hidesAclQueries));
+      console.put("Filters", spaceGuardFilters(unlogged));
     }
     Map<String, Object> configuration =
         Json.object("Appenders", Map.of("Console", console), "Loggers", loggers);
@@ -84,14 +83,13 @@ record LoggingFile(String key, String text, String jvmOption) {
    * Drops hidden ACL queries, accepts all other entries, and then limits rejected writes to three
    * in three minutes.
    */
-  private static Map<String, Object> spaceGuardFilters(boolean hidesAclQueries) {
-    Object filters = requestFilter("PRODUCE", "NEUTRAL", "ACCEPT");
-    if (hidesAclQueries) {
-      filters = List.of(requestFilter("DESCRIBE_ACLS", "DENY", "NEUTRAL"), filters);
-    }
+  private static Map<String, Object> spaceGuardFilters(List<String> unlogged) {
+    List<Object> filters = new ArrayList<>();
+    unlogged.forEach(request -> filters.add(requestFilter(request, "DENY", "NEUTRAL")));
+    filters.add(requestFilter("PRODUCE", "NEUTRAL", "ACCEPT"));
     return Json.object(
         "RegexFilter",
-        filters,
+        filters.size() == 1 ? filters.get(0) : filters,
         "BurstFilter",
         Json.object("level", "ERROR", "rate", "0.0166", "maxBurst", 3));
   }
@@ -110,7 +108,7 @@ record LoggingFile(String key, String text, String jvmOption) {
   }
 
   private static String renderLog4j1Config(
-      LoggingSpec logging, boolean rejectsWrites, boolean hidesAclQueries) {
+      LoggingSpec logging, boolean rejectsWrites, List<String> unlogged) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("log4j.rootLogger", logging.rootLevel() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");
@@ -119,9 +117,7 @@ record LoggingFile(String key, String text, String jvmOption) {
     if (rejectsWrites) {
       // log4j 1 cannot limit a rate. The agent logs when rejections begin and end.
       dropRequest("rejectedWrites", "PRODUCE", lines);
-      if (hidesAclQueries) {
-        dropRequest("aclQueries", "DESCRIBE_ACLS", lines);
-      }
+      unlogged.forEach(request -> dropRequest("aclQueries", request, lines));
     }
     for (Map.Entry<String, String> level : logging.levelsByLogger().entrySet()) {
       lines.put("log4j.logger." + level.getKey(), level.getValue());

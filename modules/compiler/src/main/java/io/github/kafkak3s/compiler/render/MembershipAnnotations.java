@@ -4,9 +4,10 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
-import io.github.kafkak3s.compiler.version.Feature;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,29 +17,26 @@ import java.util.stream.Stream;
  * @param annotations the annotations of one object
  */
 public record MembershipAnnotations(Map<String, String> annotations) {
-  static final String PODS = "kafka-k3s/pods";
+  public static final String PODS = "kafka-k3s/pods";
   private static final String BROKERS = "kafka-k3s/brokers";
   private static final String CONTROLLERS = "kafka-k3s/controllers";
   public static final String DRAINING = "kafka-k3s/draining";
+  static final Set<String> ALL_KEYS = Set.of(PODS, BROKERS, CONTROLLERS, DRAINING);
 
-  /** Adds the annotations that the cluster's version of the policy reads. */
-  static void addTo(Map<String, Object> object, Cluster cluster) {
-    add(object, PODS, podNames(cluster.nodes()));
-    if (!cluster.has(Feature.POLICY_REQUIRES_DRAIN)) {
-      return;
-    }
-    add(object, BROKERS, podNames(cluster.brokers()));
+  /** Adds the annotations with the given keys. */
+  static void addTo(Map<String, Object> object, Cluster cluster, Set<String> keys) {
+    Map<String, List<String>> lists = new LinkedHashMap<>();
+    lists.put(PODS, podNames(cluster.nodes()));
+    lists.put(BROKERS, podNames(cluster.brokers()));
     List<String> drain = Located.withoutLocations(cluster.spec().value(KafkaSpec.DRAIN));
     // A stopped cluster moves no replicas. The controllers matter only during a drain, because a
     // drained broker may leave without being accepted, unless it is also a voter.
     if (!drain.isEmpty() && !cluster.spec().value(KafkaSpec.STOPPED)) {
-      add(object, CONTROLLERS, podNames(cluster.controllers()));
-      add(object, DRAINING, drain);
+      lists.put(CONTROLLERS, podNames(cluster.controllers()));
+      lists.put(DRAINING, drain);
     }
-  }
-
-  private static void add(Map<String, Object> object, String key, List<String> pods) {
-    Annotations.addIfAbsent(object, key, String.join(" ", pods));
+    lists.keySet().retainAll(keys);
+    lists.forEach((key, pods) -> Annotations.addIfAbsent(object, key, String.join(" ", pods)));
   }
 
   private static List<String> podNames(List<ClusterNode> nodes) {

@@ -2,15 +2,11 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Metrics;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The objects for the Prometheus Operator and Grafana: a PodMonitor, alerts and a dashboard. */
 public final class MonitoringRenderer {
@@ -45,16 +41,7 @@ public final class MonitoringRenderer {
 
   static GenericObject renderAlerts(Cluster cluster) {
     Map<String, Object> groups = parseAlerts(
-        readTemplate("alerts.yaml")
-            + certificateAlert(cluster)
-            + (UsagePort.isScraped(cluster) ? usageAlerts(cluster) : "")
-            + (cluster.has(Feature.DISK_WATCHDOG) ? readTemplate("watchdog-alerts.yaml") : "")
-            + (cluster.has(Feature.PEER_CHECKS) ? readTemplate("peer-alerts.yaml") : "")
-            + (cluster.has(Feature.AGENT_HEALTH) ? readTemplate("agent-alerts.yaml") : "")
-            + (cluster.has(Feature.TRAFFIC_METRICS) ? readTemplate("traffic-alerts.yaml") : "")
-            + (cluster.has(Feature.DEAD_THREAD_ALERT) ? readTemplate("dead-thread-alert.yaml") : "")
-            + provisionerAlerts(cluster)
-            + nodeDiskAlerts(cluster),
+        readTemplate(cluster, "alerts.yaml") + Mode.of(cluster).alerts(provisionerAlerts(cluster)),
         cluster);
     return GenericObject.createCustomResource(
         API_VERSION, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
@@ -64,64 +51,19 @@ public final class MonitoringRenderer {
    * Returns the spec of a PrometheusRule. Alertmanager identifies an alert only by its labels, and
    * aggregations drop the labels of the metrics, so each rule sets its cluster and namespace.
    */
-  public static Map<String, Object> parseAlerts(String template, Cluster cluster) {
-    String labels = cluster.has(Feature.ALERT_LABELS)
-        ? "kafka_cluster: '@cluster@', namespace: '" + cluster.namespace() + "', "
-        : "";
+  static Map<String, Object> parseAlerts(String template, Cluster cluster) {
+    String labels = "kafka_cluster: '@cluster@', namespace: '" + cluster.namespace() + "', ";
     return GenericObject.parseSpec(
         fillPlaceholders(template.replace("labels: {", "labels: {" + labels), cluster));
   }
 
-  private static String certificateAlert(Cluster cluster) {
-    if (!cluster.versions().allows(Feature.CERTIFICATE_RELOAD)
-        && !new RenewalWatch(cluster).isEnabled()) {
-      return readTemplate("certificate-restart-alert.yaml");
-    }
-    boolean isReleased =
-        cluster.versions().hasAgent() && !cluster.has(Feature.LISTENER_CERTIFICATE_ALERT);
-    return readTemplate(isReleased ? "certificate-alert.yaml" : "listener-certificate-alert.yaml");
-  }
-
-  /** Returns the disk alerts of pods that report no metrics, for lack of the agent. */
-  private static String nodeDiskAlerts(Cluster cluster) {
-    if (!cluster.has(Feature.NODE_DISK_ALERTS)) {
-      return "";
-    }
-    return fillDiskPlaceholders(readTemplate("node-disk-alerts.yaml"), cluster);
-  }
-
-  /** Replaces the placeholders for the Kafka pods and their PVCs. */
-  public static String fillDiskPlaceholders(String template, Cluster cluster) {
-    String pods =
-        cluster.nodes().stream().map(ClusterNode::podName).collect(Collectors.joining("|"));
-    String templates = cluster.pools().stream()
-        .flatMap(pool -> pool.storage().pvcTemplateNames().stream())
-        .distinct()
-        .collect(Collectors.joining("|"));
-    return template
-        .replace("@namespace@", cluster.namespace())
-        .replace("@pods@", pods)
-        .replace("@pvcs@", "(?:%s)-(%s)".formatted(templates, pods))
-        .replace("@nodes@", Integer.toString(cluster.nodes().size()));
-  }
-
-  private static String usageAlerts(Cluster cluster) {
-    String effect = cluster.hasSpaceGuard()
-        ? "Kafka rejects writes shortly before no space is left."
-        : "Kafka stops when no space is left.";
-    return readTemplate("usage-alerts.yaml").replace("@fullDisk@", effect);
-  }
-
   private static String provisionerAlerts(Cluster cluster) {
-    if (!cluster.needsProvisioner() || !cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
+    if (!cluster.needsProvisioner()) {
       return "";
     }
-    String alerts = readTemplate(
-        cluster.has(Feature.PROVISIONER_LIVENESS)
-            ? "provisioner-alerts.yaml"
-            : "released-provisioner-alerts.yaml");
+    String alerts = readTemplate(cluster, "provisioner-alerts.yaml");
     if (ProvisionerHealth.hasAccessAlert(cluster)) {
-      alerts += readTemplate("access-alert.yaml");
+      alerts += readTemplate(cluster, "access-alert.yaml");
     }
     String name = ProvisionRenderer.deploymentName(cluster);
     return alerts
@@ -147,12 +89,12 @@ public final class MonitoringRenderer {
 
   /** Appends the panels for the agent's metrics, if a PodMonitor scrapes them. */
   private static String dashboardTemplate(Cluster cluster) {
-    String dashboard = readTemplate("dashboard.json");
-    if (!cluster.has(Feature.TRAFFIC_METRICS) || !UsagePort.isScraped(cluster)) {
+    String dashboard = readTemplate(cluster, "dashboard.json");
+    if (!UsagePort.isScraped(cluster)) {
       return dashboard;
     }
     // The list of panels is the last field of the dashboard.
-    String panels = readTemplate("traffic-panels.json");
+    String panels = readTemplate(cluster, "traffic-panels.json");
     return dashboard.substring(0, dashboard.lastIndexOf(']')).stripTrailing()
         + ","
         + panels.substring(1, panels.lastIndexOf(']'))
@@ -169,7 +111,7 @@ public final class MonitoringRenderer {
         .replace("@brokers@", Integer.toString(cluster.brokers().size()));
   }
 
-  public static String readTemplate(String file) {
-    return Resources.readText(MonitoringRenderer.class, "metrics/" + file);
+  public static String readTemplate(Cluster cluster, String file) {
+    return cluster.defaults().template(MonitoringRenderer.class, "metrics/" + file);
   }
 }

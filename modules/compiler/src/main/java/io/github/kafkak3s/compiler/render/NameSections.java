@@ -1,10 +1,7 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.cluster.Topic;
-import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.spec.IncludeSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Groups the generated lines about topics and users by name prefix, so that Git can merge the
@@ -37,21 +33,16 @@ public final class NameSections {
   private final Map<String, String> sectionsByName = new HashMap<>();
 
   NameSections(Cluster cluster) {
-    if (!cluster.has(Feature.NAME_SECTIONS)) {
-      return;
-    }
+
     List<String> teamPrefixes = cluster.file().teamFiles().stream()
         .flatMap(team -> team.include().optionalValue(IncludeSpec.PREFIXES).stream())
         .flatMap(List::stream)
         .map(prefix -> prefix.value().replaceFirst("[._*-]+$", ""))
         .distinct()
         .toList();
-    Stream.concat(
-            Stream.concat(
-                cluster.topics().stream().map(Topic::name), cluster.groups().keySet().stream()),
-            cluster.security().stream()
-                .flatMap(security -> security.users().stream())
-                .map(User::name))
+    cluster
+        .defaults()
+        .namesInSections(cluster)
         .forEach(name -> sectionsByName.put(name, prefixOf(name, teamPrefixes)));
     if (new HashSet<>(sectionsByName.values()).size() > MAX_SECTIONS) {
       sectionsByName.replaceAll(

@@ -16,7 +16,6 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.spec.NetworkPolicySpec.Client;
-import io.github.kafkak3s.compiler.version.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,10 +39,9 @@ public final class NetworkPolicyRenderer {
     List<NetworkPolicyIngressRule> rules = new ArrayList<>();
     List<NetworkPolicyPort> ofNodes = listenerPortsFor(cluster, Listener.Purpose.BROKERS);
     ofNodes.addAll(listenerPortsFor(cluster, Listener.Purpose.CONTROLLERS));
-    if (cluster.has(Feature.DISK_WATCHDOG)) {
-      // A broker whose disk hangs checks the disks of the other brokers.
-      ofNodes.add(tcpPort(UsagePort.of(cluster).orElseThrow()));
-    }
+    // A broker whose disk hangs checks the disks of the other brokers.
+    Optional<Integer> usagePort = Mode.of(cluster).usagePort();
+    usagePort.ifPresent(port -> ofNodes.add(tcpPort(port)));
     rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(nodes)), ofNodes));
     if (cluster.needsProvisioner()) {
       LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISIONER_LABEL);
@@ -81,8 +79,7 @@ public final class NetworkPolicyRenderer {
         .ifPresent(metrics ->
             metrics.jmxPort().ifPresent(port -> rules.add(metricsIngressRule(metrics, port))));
     if (UsagePort.isScraped(cluster)) {
-      rules.add(metricsIngressRule(
-          cluster.metrics().orElseThrow(), UsagePort.of(cluster).orElseThrow()));
+      rules.add(metricsIngressRule(cluster.metrics().orElseThrow(), usagePort.orElseThrow()));
     }
     return createPolicy(cluster, cluster.name(), nodes, rules);
   }

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.DeclaredVolume;
 import io.github.kafkak3s.compiler.cluster.Storage;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.manifests.objects.NodeRequirements;
@@ -24,10 +23,8 @@ final class PersistentVolumeRenderer {
     ObjectMeta metadata = Labels.createMetadata(cluster, nameOf(cluster, volume));
     metadata.setNamespace(null);
     Map<String, String> annotations = NamespaceRenderer.pruneProtectionAnnotations();
-    if (cluster.has(Feature.IGNORED_OLD_VOLUMES)) {
-      // Otherwise, a volume that has left Git, and is never pruned, keeps Argo CD OutOfSync.
-      annotations.put("argocd.argoproj.io/compare-options", "IgnoreExtraneous");
-    }
+    // Otherwise, a volume that has left Git, and is never pruned, keeps Argo CD OutOfSync.
+    annotations.put("argocd.argoproj.io/compare-options", "IgnoreExtraneous");
     metadata.setAnnotations(Labels.withUserEntries(annotations, cluster.annotations()));
     Map<String, Object> spec = Json.object(
         "capacity", Map.of("storage", storage.size()),

@@ -3,8 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.PodDNSConfig;
-import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -20,14 +18,10 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.PoolSpec;
 import io.github.kafkak3s.compiler.spec.ServiceMesh;
-import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
-import io.github.kafkak3s.manifests.nodes.StaleDnsAnswers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Renders pod templates that meet the {@code restricted} Pod Security Standard. */
 public final class PodTemplateRenderer {
@@ -42,12 +36,9 @@ public final class PodTemplateRenderer {
   static PodTemplateSpec render(Cluster cluster, Pool pool, String configChecksum) {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put(CHECKSUM_ANNOTATION, configChecksum);
-    if (cluster.has(Feature.AGENT_DIGEST)) {
-      // A pod keeps its copy of the jars, so only a new pod gets a new agent.
-      annotations.put(
-          AGENT_DIGEST_ANNOTATION,
-          JarConfigMapRenderer.selectJar(cluster, BundledProgram.NODE).sha256());
-    }
+    Mode mode = Mode.of(cluster);
+    annotations.putAll(mode.podAnnotations());
+
     pool.spec()
         .optionalValue(PoolSpec.RESTART)
         .or(() -> cluster.spec().optionalValue(KafkaSpec.RESTART))
@@ -59,11 +50,13 @@ public final class PodTemplateRenderer {
     }
     Labels.withUserEntries(
         annotations, Located.withoutLocations(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
-    return createPodTemplate(
+    PodTemplateSpec template = createPodTemplate(
         cluster,
         Labels.poolPodLabels(cluster, pool),
         annotations,
         renderKafkaPodSpec(cluster, pool));
+    mode.addTo(template, pool);
+    return template;
   }
 
   /**
@@ -150,24 +143,11 @@ public final class PodTemplateRenderer {
     SchedulingRenderer.applyPodFields(pool.spec().podFields(), spec);
     spec.setAdditionalProperty(
         SchedulingRenderer.TOLERATIONS, SchedulingRenderer.tolerationsOf(pool));
-    Map<String, String> resolverOptions =
-        StaleDnsAnswers.resolverOptions(cluster.image().kind(), cluster.image().tag());
-    if (cluster.keepsStaleDnsAnswers() && !resolverOptions.isEmpty()) {
-      spec.setDnsConfig(renderDnsConfig(resolverOptions));
-    }
+
     spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
     spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
     spec.setVolumes(Volumes.kafkaPodVolumes(cluster, pool));
     return spec;
-  }
-
-  public static PodDNSConfig renderDnsConfig(Map<String, String> resolverOptions) {
-    PodDNSConfig config = new PodDNSConfig();
-    config.setOptions(new TreeMap<>(resolverOptions)
-        .entrySet().stream()
-            .map(option -> new PodDNSConfigOption(option.getKey(), option.getValue()))
-            .toList());
-    return config;
   }
 
   static PodSecurityContext podSecurityContext(long user) {

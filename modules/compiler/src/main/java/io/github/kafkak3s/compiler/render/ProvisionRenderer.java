@@ -76,10 +76,10 @@ public final class ProvisionRenderer {
   }
 
   /** Returns the ConfigMaps that the Deployment mounts. */
-  static List<ConfigMap> renderConfigMaps(Cluster cluster) {
+  static List<ConfigMap> renderConfigMaps(Cluster cluster, List<String> stateParts) {
     List<ConfigMap> maps = new ArrayList<>();
     maps.add(JarConfigMapRenderer.render(cluster, BundledProgram.PROVISION));
-    for (String part : StateParts.render(cluster)) {
+    for (String part : stateParts) {
       maps.add(renderStateConfigMap(cluster, maps.size() - 1, part));
     }
     return maps;
@@ -123,7 +123,7 @@ public final class ProvisionRenderer {
         Pool.helperLimits(cluster.pools(), "500m", "256Mi")));
     // Any value keeps kafka-run-class.sh from starting the JMX agent.
     container.setEnv(List.of(new EnvVar("KAFKA_JMX_OPTS", "-XX:-UsePerfData", null)));
-    ProvisionerHealth.addProbes(cluster, container);
+    ProvisionerHealth.addProbes(container);
     return container;
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.ReplicaMoves;
+import io.github.kafkak3s.compiler.cluster.Replication;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Topic;
@@ -15,7 +16,6 @@ import io.github.kafkak3s.compiler.spec.Located;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.spec.RebalanceSpec;
 import io.github.kafkak3s.compiler.spec.TopicSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.Acl;
 import io.github.kafkak3s.core.kafka.MetadataVersions;
 import io.github.kafkak3s.core.kafka.PropertiesText;
@@ -59,30 +59,27 @@ public final class ProvisionState {
     }
     cluster.backup().ifPresent(backup -> {
       text.append("backup enabled\n");
-      if (backup.isScheduled() && cluster.has(Feature.BACKUP_VERIFICATION)) {
+      if (backup.isScheduled()) {
         text.append("history guarded\n");
       }
       backup.restoreId().ifPresent(id -> text.append("restore ").append(id).append('\n'));
-      if (cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
-        backup
-            .restore()
-            .ifPresent(restore -> restore
-                .restoredNamesByTopic()
-                .values()
-                .forEach(name -> text.append("restoring " + name + "\n")));
-      }
+      backup
+          .restore()
+          .ifPresent(restore -> restore
+              .restoredNamesByTopic()
+              .values()
+              .forEach(name -> text.append("restoring " + name + "\n")));
     });
     appendPolicy(cluster, text);
     appendReplicaMoves(cluster, text);
     RetentionState.appendState(cluster, text);
     for (Topic topic : cluster.topics()) {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
-      if (topic.isAbsent()
-          && cluster.has(Feature.GUARDED_DELETIONS)
-          && cluster.previous().topics().isDeletionGuarded(topic)) {
+      if (topic.isAbsent() && cluster.previous().topics().isDeletionGuarded(topic)) {
+
         text.append(' ').append(StateLine.GUARDED);
       }
-      if (topic.isAbsent() && cluster.has(Feature.PERMANENT_RECEIPTS)) {
+      if (topic.isAbsent()) {
         cluster.previous().topics().deletionIdOf(topic).ifPresent(id -> text.append(" id=" + id));
       }
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
@@ -96,8 +93,7 @@ public final class ProvisionState {
     appendDefaultQuotas(cluster, text);
     cluster
         .security()
-        .filter(security -> !security.users().isEmpty()
-            || (security.usesAuthorizer() && cluster.has(Feature.CONTINUOUS_PROVISIONER)))
+        .filter(security -> !security.users().isEmpty() || security.usesAuthorizer())
         .ifPresent(security -> {
           text.append("login ").append(authenticationMethod(security)).append('\n');
           security.users().forEach(user -> appendUser(user, text));
@@ -145,10 +141,8 @@ public final class ProvisionState {
     if (moves.raisesInternalTopicReplication() && !cluster.isScaledUp()) {
       ScaleUpState.appendInternalTopicReplication(cluster, text);
     }
-    if (cluster.has(Feature.MATCHED_REPLICAS)) {
-      String factor = cluster.controllers().get(0).options().get("default.replication.factor");
-      text.append("factor " + factor.strip() + "\n");
-    }
+    String factor = cluster.controllers().get(0).options().get(Replication.DEFAULT_FACTOR);
+    text.append("factor " + factor.strip() + "\n");
     moves.racks().forEach((id, rack) -> text.append("rack " + id + " " + rack + "\n"));
     moves.addedNodeIds().forEach(id -> text.append("added " + id + "\n"));
     moves.drainingNodeIds().forEach(id -> text.append("drain " + id + "\n"));

@@ -1,13 +1,12 @@
 package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.github.kafkak3s.compiler.cluster.Ability;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Pool;
 import io.github.kafkak3s.compiler.cluster.Security;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import java.util.List;
 import java.util.Map;
 
@@ -23,19 +22,15 @@ final class ProvisionerHealth {
   private ProvisionerHealth() {}
 
   /** Makes a hung provisioner unready after five minutes, and restarts it ten minutes later. */
-  static void addProbes(Cluster cluster, Container provisioner) {
-    if (!cluster.has(Feature.PROVISIONER_LIVENESS)) {
-      provisioner.setReadinessProbe(
-          Probes.applyTimings(shellProbe("test -f " + REPORT_DIRECTORY + "/ready"), 5, 10, 2));
-      return;
-    }
+  static void addProbes(Container provisioner) {
+
     provisioner.setReadinessProbe(Probes.applyTimings(recentFileProbe("ready"), 5, 10, 2));
     provisioner.setLivenessProbe(Probes.applyTimings(recentFileProbe("report.json"), 60, 10, 10));
   }
 
   /** Returns whether the cluster has the alert about access that is not revoked. */
   static boolean hasAccessAlert(Cluster cluster) {
-    return cluster.has(Feature.ACCESS_ALERT)
+    return cluster.defaults().can(Ability.REPORT_ACCESS)
         && cluster.security().filter(Security::usesAuthorizer).isPresent()
         && cluster
             .metrics()
@@ -76,13 +71,8 @@ final class ProvisionerHealth {
 
   /** The probe uses {@code date}, because minimal images have no {@code find}. */
   private static Probe recentFileProbe(String name) {
-    return shellProbe("test -f %1$s && [ $((`date +%%s` - `date -r %1$s +%%s`)) -lt %2$s ]"
-        .formatted(REPORT_DIRECTORY + "/" + name, MAX_AGE_SECONDS));
-  }
-
-  private static Probe shellProbe(String script) {
-    Probe probe = new Probe();
-    probe.setExec(new ExecAction(List.of("/bin/sh", "-c", script)));
-    return probe;
+    String script = "test -f %1$s && [ $((`date +%%s` - `date -r %1$s +%%s`)) -lt %2$s ]"
+        .formatted(REPORT_DIRECTORY + "/" + name, MAX_AGE_SECONDS);
+    return Probes.execProbe(List.of("/bin/sh", "-c", script));
   }
 }

@@ -14,7 +14,6 @@ import io.github.kafkak3s.compiler.render.ObjectOrigin.Component;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.yaml.YamlTrees;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Renders a cluster's Kubernetes objects, applies the user's patches, and adds checksums and
@@ -39,10 +39,16 @@ public final class Renderer {
   private final Cluster cluster;
   private final PatchApplier patches;
   private final LegacyOutputHooks compatibility;
+  private final Consumer<Map<String, Object>> recordVersions;
   private final List<RenderedObject> rendered = new ArrayList<>();
 
-  private Renderer(Cluster cluster, PatchApplier patches, LegacyOutputHooks compatibility) {
+  private Renderer(
+      Cluster cluster,
+      PatchApplier patches,
+      LegacyOutputHooks compatibility,
+      Consumer<Map<String, Object>> recordVersions) {
     this.compatibility = compatibility;
+    this.recordVersions = recordVersions;
     this.cluster = cluster;
     this.patches = patches;
   }
@@ -56,19 +62,25 @@ public final class Renderer {
    */
   public static List<RenderedObject> render(
       Cluster cluster, List<ObjectPatch> patches, Findings findings) {
-    return render(cluster, patches, LegacyOutputHooks.NONE, findings);
+    return render(cluster, patches, LegacyOutputHooks.NONE, object -> {}, findings);
   }
 
-  /** Returns a cluster's objects, adjusted for a bundle with older defaults. */
+  /**
+   * Returns a cluster's objects, adjusted for a bundle with older defaults.
+   *
+   * @param recordVersions adds the annotations with the bundle's versions to a patched object
+   */
   public static List<RenderedObject> render(
       Cluster cluster,
       List<ObjectPatch> patches,
       LegacyOutputHooks compatibility,
+      Consumer<Map<String, Object>> recordVersions,
       Findings findings) {
     Renderer renderer = new Renderer(
         cluster,
-        new PatchApplier(patches, cluster.has(Feature.APPENDED_PATCH_VARIABLES), findings),
-        compatibility);
+        new PatchApplier(patches, compatibility.appendsPatchedVariables(), findings),
+        compatibility,
+        recordVersions);
     renderer.renderAll();
     renderer.patches.reportMissingTargets();
     return List.copyOf(renderer.rendered);
@@ -98,7 +110,8 @@ public final class Renderer {
     }
     Map<String, String> rollouts = new HashMap<>();
     for (Pool pool : cluster.pools()) {
-      AgentDefaults defaults = AgentDefaults.of(cluster, pool, patches);
+      AgentDefaults defaults = AgentDefaults.of(
+          cluster, pool, patches, trial -> toAdjustedTree(trial, Optional.of(pool)));
       String checksum = addConfigMap(pool, defaults.hasSpaceGuard());
       Map<String, Object> set = new LinkedHashMap<>(patches.applyTo(
           toAdjustedTree(defaults.renderStatefulSet(cluster, pool, checksum), Optional.of(pool))));
@@ -145,7 +158,7 @@ public final class Renderer {
       addPatchedTree(
           ObjectOrigin.of(pool),
           volume.podName() + "." + volume.template(),
-          patches.applyTo(ObjectTree.of(object)));
+          patches.applyTo(toAdjustedTree(object, Optional.empty())));
     }
   }
 
@@ -176,7 +189,8 @@ public final class Renderer {
   private void addProvisioner() {
     List<String> mounted = new ArrayList<>();
     List<String> states = new ArrayList<>();
-    for (ConfigMap map : ProvisionRenderer.renderConfigMaps(cluster)) {
+    List<String> parts = compatibility.stateParts(ProvisionState.renderDesiredState(cluster));
+    for (ConfigMap map : ProvisionRenderer.renderConfigMaps(cluster, parts)) {
       String name = map.getMetadata().getName();
       Map<String, Object> patched = patches.applyTo(toAdjustedTree(map, Optional.empty()));
       mounted.add(YamlWriter.write(CanonicalOrder.sortKeys(patched)));
@@ -233,6 +247,10 @@ public final class Renderer {
    * file name and patch targets use the name without the hash.
    */
   private String addWithHashedName(Component component, HasMetadata object) {
+    if (!compatibility.hashesNameOf(object)) {
+      addObject(component, object);
+      return object.getMetadata().getName();
+    }
     Map<String, Object> tree =
         new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
@@ -255,8 +273,7 @@ public final class Renderer {
         toAdjustedTree(ConfigMapRenderer.render(cluster, pool, hasSpaceGuard), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
     addPatchedTree(ObjectOrigin.of(pool), pool.objectName(), patched);
-    return ConfigChecksum.compute(
-        cluster, pool, map, patched, !cluster.has(Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM));
+    return ConfigChecksum.compute(cluster, pool, map, patched, compatibility.scriptsInChecksum());
   }
 
   /** Adds an object to the bundle, in a file that is named after the object. */
@@ -287,7 +304,8 @@ public final class Renderer {
       ObjectOrigin origin, String owner, String patchTarget, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
     FluxSubstitutionOptOut.disableSubstitutionIfNeeded(tree);
-    VersionAnnotations.addTo(tree, cluster);
+    recordVersions.accept(tree);
+
     if (cluster.spec().value(KafkaSpec.STOPPED)) {
       StoppedClusterScaler.scaleToZero(tree);
     }
@@ -295,7 +313,7 @@ public final class Renderer {
       AdmissionPolicyRenderer.annotate(cluster, compatibility, tree);
     }
     String kind = String.valueOf(tree.get("kind")).toLowerCase(Locale.ROOT);
-    String header = JarConfigMapRenderer.fileHeaderComment(tree, cluster.versions(), compatibility);
+    String header = JarConfigMapRenderer.fileHeaderComment(tree, compatibility);
     rendered.add(
         new RenderedObject(owner + "-" + kind + ".yaml", tree, origin, patchTarget, header));
   }

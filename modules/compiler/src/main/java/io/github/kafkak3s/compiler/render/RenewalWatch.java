@@ -6,7 +6,6 @@ import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Exposure;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.compiler.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * The restarter's view of the TLS Secrets. It mounts only their certificates, and compares them
  * with the certificates that the Kafka pods present.
  */
-public record RenewalWatch(Cluster cluster) {
+record RenewalWatch(Cluster cluster) {
   private static final String DIRECTORY = "/etc/kafka-k3s-certificates/";
 
   /** A listener on which the pods of a pool present the certificate of a Secret. */
@@ -27,14 +26,6 @@ public record RenewalWatch(Cluster cluster) {
       return pool.objectName() + " " + listener.port() + " " + DIRECTORY + secret
           + listener.exposure().map(exposure -> " " + exposure.host()).orElse("");
     }
-  }
-
-  /** Returns whether the restarter restarts the Kafka pods after a certificate is renewed. */
-  public boolean isEnabled() {
-    return cluster.hasRestarter()
-        && cluster.security().isPresent()
-        && !cluster.versions().allows(Feature.CERTIFICATE_RELOAD)
-        && cluster.has(Feature.RENEWAL_RESTARTS);
   }
 
   /** Returns the value of the restarter's environment variable, with one line for each target. */
@@ -88,7 +79,7 @@ public record RenewalWatch(Cluster cluster) {
 
   private List<Target> targets() {
     List<Target> targets = new ArrayList<>();
-    for (Pool pool : isEnabled() ? cluster.pools() : List.<Pool>of()) {
+    for (Pool pool : cluster.restartsAfterRenewal() ? cluster.pools() : List.<Pool>of()) {
       findInterNodeListener(pool)
           .ifPresent(listener -> targets.add(
               new Target(pool, listener, cluster.security().orElseThrow().secretName())));

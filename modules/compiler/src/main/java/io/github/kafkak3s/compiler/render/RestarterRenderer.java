@@ -2,7 +2,6 @@ package io.github.kafkak3s.compiler.render;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -158,8 +157,7 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
         Map.of("cpu", "20m", "memory", "96Mi"),
         Pool.helperLimits(cluster.pools(), "500m", "160Mi")));
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
-    Probe probe = new Probe();
-    probe.setExec(new ExecAction(List.of("/bin/sh", "-c", PROBE_SCRIPT)));
+    Probe probe = Probes.execProbe(List.of("/bin/sh", "-c", PROBE_SCRIPT));
     container.setReadinessProbe(Probes.applyTimings(probe, 5, 10, 2));
     return container;
   }
@@ -172,9 +170,9 @@ record RestarterRenderer(Cluster cluster, Map<String, String> rollouts) {
       variables.add(new EnvVar(RestarterAbility.JOB_SELECTOR, selector, null));
       variables.add(new EnvVar("BROKER_PVCS", String.join(",", brokerPvcs()), null));
     }
-    RenewalWatch renewals = new RenewalWatch(cluster);
-    if (renewals.isEnabled()) {
-      variables.add(new EnvVar(RenewalRestarts.VARIABLE, renewals.describeTargets(), null));
+    if (cluster.restartsAfterRenewal()) {
+      variables.add(
+          new EnvVar(RenewalRestarts.VARIABLE, new RenewalWatch(cluster).describeTargets(), null));
     }
     return variables;
   }

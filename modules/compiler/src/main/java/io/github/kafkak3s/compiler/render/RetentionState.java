@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Topic;
 import io.github.kafkak3s.compiler.cluster.TopicHistory;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.kafka.TopicRetention;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,7 +12,7 @@ final class RetentionState {
   private RetentionState() {}
 
   static void appendState(Cluster cluster, StringBuilder text) {
-    if (!cluster.has(Feature.RETENTION_REQUESTS) || cluster.topics().isEmpty()) {
+    if (cluster.topics().isEmpty()) {
       return;
     }
     TopicRetention defaults = TopicRetention.strictestOf(cluster.brokers().stream()

@@ -3,6 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Listener;
+import io.github.kafkak3s.compiler.cluster.Replication;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +32,7 @@ final class ScaleUpState {
       text.append('\n');
     }
     Map<String, String> options = cluster.brokers().get(0).options();
-    appendReplicationLine(text, "*", options.get("default.replication.factor"), null);
+    appendReplicationLine(text, "*", options.get(Replication.DEFAULT_FACTOR), null);
     appendInternalTopicReplication(cluster, text);
   }
 

@@ -2,11 +2,8 @@ package io.github.kafkak3s.compiler.render;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.kafkak3s.compiler.cluster.Cluster;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.diagnostics.Checksum;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,25 +20,23 @@ import java.util.stream.Stream;
  * All parts therefore end with the same {@code part} lines, which have the checksums of the whole
  * state.
  */
-final class StateParts {
-  static final int MAX_PART_LENGTH = 200_000;
+public final class StateParts {
+  public static final int MAX_PART_LENGTH = 200_000;
 
   /** Leaves room for an uneven distribution, and for the comments and checksums in every part. */
   private static final int AVERAGE_PART_LENGTH = 150_000;
 
   private StateParts() {}
 
-  static List<String> render(Cluster cluster) {
-    String state = ProvisionState.renderDesiredState(cluster);
+  public static List<String> split(String state) {
     if (state.length() <= MAX_PART_LENGTH) {
       return List.of(state);
     }
-    List<String> parts = cluster.has(Feature.NAME_SECTIONS)
-        ? splitByHash(state, StateParts::keyOf)
-        : splitByLength(state);
-    if (!cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
-      return parts;
-    }
+    return withChecksums(splitByHash(state, StateParts::keyOf), state);
+  }
+
+  /** Appends the {@code part} lines to each part of a state. */
+  public static List<String> withChecksums(List<String> parts, String state) {
     String checksums = NameSections.checksumsOf(List.of(state))
         .lines()
         .map(line -> NameSections.isMarker(line) ? line : "part " + line + " " + parts.size())
@@ -84,19 +79,5 @@ final class StateParts {
 
   private static int hashOf(String key) {
     return ByteBuffer.wrap(Checksum.of(key.getBytes(UTF_8))).getInt();
-  }
-
-  private static List<String> splitByLength(String state) {
-    List<String> parts = new ArrayList<>();
-    StringBuilder part = new StringBuilder();
-    for (String line : state.split("(?<=\n)")) {
-      if (part.length() + line.length() > MAX_PART_LENGTH) {
-        parts.add(part.toString());
-        part.setLength(0);
-      }
-      part.append(line);
-    }
-    parts.add(part.toString());
-    return parts;
   }
 }

@@ -1,10 +1,10 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.github.kafkak3s.compiler.cluster.AgentUse;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterNode;
 import io.github.kafkak3s.compiler.cluster.Listener;
 import io.github.kafkak3s.compiler.cluster.Pool;
-import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.core.kafka.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,12 @@ record UnmodifiedFormatScript(Cluster cluster, Pool pool) {
   /** Returns the script up to the formatting, with the placeholders of {@link FormatScript}. */
   String template() {
     return sectionNames().stream()
-        .map(name -> Resources.readText(FormatScript.class, "unmodified/" + name + ".sh"))
+        .map(name -> FormatScript.readTemplate(cluster, "unmodified/" + name + ".sh"))
         .flatMap(String::lines)
         .map(this::repeatForVolumes)
-        .collect(Collectors.joining())
+        .collect(Collectors.joining("", "", "\n"))
         .replace("@node-id@", FormatScript.NODE_ID_EXPRESSION)
-        .replace("@topics@", InSyncScriptRenderer.topicsCommand(cluster))
+        .replace("@topics@", LiveReadinessRenderer.topicsCommand(cluster))
         .replace("@brokers@", brokerAddresses());
   }
 
@@ -37,7 +37,7 @@ record UnmodifiedFormatScript(Cluster cluster, Pool pool) {
     }
     names.add("reboot");
     // A pod that still has the agent runs this script after a reboot, and must exit before this.
-    if (cluster.mayHaveRunAgent()) {
+    if (cluster.previous().agentUse() != AgentUse.NEVER) {
       names.add("former-agent");
     }
     names.add("other-installation");

@@ -3,9 +3,7 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.Metrics;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
-import io.github.kafkak3s.compiler.version.Feature;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,28 +14,23 @@ import java.util.Set;
 final class UsagePort {
   static final String NAME = "kafka-k3s-usage";
 
-  private static final int PREFERRED_NUMBER = 9309;
-
   private UsagePort() {}
 
-  /** Returns a port that the pods do not use otherwise; empty if their defaults are too old. */
-  static Optional<Integer> of(Cluster cluster) {
-    if (!cluster.has(Feature.USAGE_METRICS)) {
-      return Optional.empty();
-    }
+  /** Returns the first port from the given number on that the pods do not use otherwise. */
+  static int firstFree(Cluster cluster, int lowest) {
     Set<Integer> taken = new HashSet<>();
     cluster.listeners().forEach(listener -> taken.add(listener.port()));
     cluster.metrics().flatMap(Metrics::jmxPort).ifPresent(taken::add);
-    int port = PREFERRED_NUMBER;
+    int port = lowest;
     while (taken.contains(port)) {
       port++;
     }
-    return Optional.of(port);
+    return port;
   }
 
   /** Returns whether a PodMonitor scrapes the port. Alerts imply the Prometheus Operator too. */
   static boolean isScraped(Cluster cluster) {
-    return cluster.has(Feature.USAGE_METRICS)
+    return Mode.of(cluster).usagePort().isPresent()
         && cluster
             .metrics()
             .filter(metrics -> metrics.hasPodMonitor() || metrics.spec().value(MetricsSpec.ALERTS))

@@ -20,9 +20,7 @@ import io.github.kafkak3s.compiler.cluster.SecurityOptions;
 import io.github.kafkak3s.compiler.cluster.Storage;
 import io.github.kafkak3s.compiler.cluster.User;
 import io.github.kafkak3s.compiler.version.BundledProgram;
-import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.core.yaml.Json;
-import io.github.kafkak3s.manifests.nodes.PeerHostsFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +41,8 @@ public final class Volumes {
   private static final String CONFIG = "config";
   private static final String PROVISIONER_JAR_VOLUME = "program";
   private static final String LOGS = "logs";
-  private static final String TMP = "tmp";
-  private static final String TLS = "tls";
+  static final String TMP = "tmp";
+  public static final String TLS = "tls";
   private static final String PASSWORDS = "passwords";
 
   private Volumes() {}
@@ -97,13 +95,7 @@ public final class Volumes {
   }
 
   static List<VolumeMount> kafkaContainerMounts(Cluster cluster, Pool pool) {
-    List<VolumeMount> mounts = commonMounts(cluster, pool, CONFIG_COPY_VOLUME);
-    if (cluster.has(Feature.PEER_ADDRESSES)) {
-      VolumeMount hosts = readOnlyMount(TMP, PeerHostsFile.MOUNT_PATH);
-      hosts.setSubPath(PeerHostsFile.FILE_NAME);
-      mounts.add(hosts);
-    }
-    return mounts;
+    return commonMounts(cluster, pool, CONFIG_COPY_VOLUME);
   }
 
   private static List<VolumeMount> commonMounts(Cluster cluster, Pool pool, String config) {
@@ -217,10 +209,8 @@ public final class Volumes {
       Map<String, Object> item = Map.of("key", "password", "path", user.name());
       Map<String, Object> secret =
           Json.object("name", User.secretName(cluster.name(), user.name()), "items", List.of(item));
-      if (cluster.has(Feature.CONTINUOUS_PROVISIONER)) {
-        // A missing Secret must delay only its own user, not the start of the pod.
-        secret.put("optional", true);
-      }
+      // A missing Secret must delay only its own user, not the start of the pod.
+      secret.put("optional", true);
       sources.add(Map.of("secret", secret));
     }
     return createVolume(PASSWORDS, "projected", Map.of("sources", sources));

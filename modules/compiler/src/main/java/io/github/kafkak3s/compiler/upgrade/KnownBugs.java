@@ -2,6 +2,7 @@ package io.github.kafkak3s.compiler.upgrade;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.Part;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.function.Predicate;
  * The known bugs that can affect a cluster with an outdated bundle. The first line of each note is
  * the risk. Any further lines are the steps to take until the bundle is upgraded.
  */
-public record KnownBugs(Cluster cluster) {
+public record KnownBugs(Cluster cluster, OutputVersions versions) {
   /** Returns the bugs that only a rolling update fixes. */
   public List<String> ofPods() {
     return fixedBy(feature -> feature.part() == Part.PODS);
@@ -25,7 +26,7 @@ public record KnownBugs(Cluster cluster) {
   /** Returns the bugs that the selected features would fix. */
   public List<String> fixedBy(Predicate<Feature> isSelected) {
     List<String> notes = new ArrayList<>();
-    for (Feature feature : new OutdatedParts(cluster).missingFeatures()) {
+    for (Feature feature : new OutdatedParts(cluster, versions).missingFeatures()) {
       if (isSelected.test(feature)) {
         feature.fixedBug().ifPresent(bug -> notes.add((bug + "\n" + workaround(feature)).strip()));
         notes.addAll(furtherBugs(feature));
@@ -90,7 +91,7 @@ public record KnownBugs(Cluster cluster) {
   private List<String> furtherBugs(Feature feature) {
     return switch (feature) {
       case AGENT_HEALTH ->
-        cluster.versions().has(Feature.LOG_COMPARISON) ? bugsOfFirstLogComparison() : List.of();
+        versions.has(Feature.LOG_COMPARISON) ? bugsOfFirstLogComparison() : List.of();
       case LIVE_READINESS_SCRIPT ->
         List.of(
             "The readiness probe fails above about 3,000 topics.\nStay below that number.",

@@ -22,14 +22,14 @@ public final class LeftoverNotes {
   private final OutputVersions versions;
   private final List<String> notes = new ArrayList<>();
 
-  private LeftoverNotes(Cluster cluster) {
+  private LeftoverNotes(Cluster cluster, OutputVersions versions) {
     this.cluster = cluster;
-    this.versions = cluster.versions();
+    this.versions = versions;
   }
 
   /** Returns the notes for a cluster as it is committed, before an upgrade. */
-  public static List<String> of(Cluster cluster) {
-    LeftoverNotes selected = new LeftoverNotes(cluster);
+  public static List<String> of(Cluster cluster, OutputVersions versions) {
+    LeftoverNotes selected = new LeftoverNotes(cluster, versions);
     selected.addDefaultsOfNewClusters();
     if (selected.startedBefore(Level.OVERLOAD_PROTECTION)) {
       selected.addUnintendedAccess();
@@ -88,7 +88,7 @@ public final class LeftoverNotes {
         "A user's Secret may lack quarkus.properties, acks=all or socket.connection.setup.timeout.ms.",
         "Write its client files again (docs/security.md#update-the-client-files-of-a-secret).");
     addIf(
-        new UpgradeSteps(cluster).patchesProvisioner(),
+        new UpgradeSteps(cluster, versions).patchesProvisioner(),
         "A heap patch of the provisioner that removes KAFKA_JMX_OPTS is outdated.",
         "Copy the patch again (docs/topics.md#if-the-provisioner-runs-out-of-memory).");
     add(

@@ -6,6 +6,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.MetricsSpec;
 import io.github.kafkak3s.compiler.spec.PodSpecFields;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.Part;
 import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The parts of a cluster's bundle that an earlier release of the plugin generated. */
-public record OutdatedParts(Cluster cluster) {
+public record OutdatedParts(Cluster cluster, OutputVersions versions) {
   private static final Map<Part, String> UPGRADED_WITHOUT_RESTART = new EnumMap<>(Map.of(
       Part.PROVISIONER, "provisioner",
       Part.BACKUP, "backup program",
@@ -28,15 +29,14 @@ public record OutdatedParts(Cluster cluster) {
   /** Returns the names of the outdated parts that can be upgraded without restarting Kafka. */
   public List<String> withoutRestart() {
     return UPGRADED_WITHOUT_RESTART.keySet().stream()
-        .filter(part -> uses(part) && Upgrades.isOutdated(cluster.versions(), part))
+        .filter(part -> uses(part) && Upgrades.isOutdated(versions, part))
         .map(UPGRADED_WITHOUT_RESTART::get)
         .toList();
   }
 
   /** Returns whether the defaults version or the agent is outdated. Both need a restart. */
   public boolean hasOlderPodDefaults() {
-    return Upgrades.isOutdated(cluster.versions(), Part.PODS)
-        || Upgrades.hasAgentUpdate(cluster.versions());
+    return Upgrades.isOutdated(versions, Part.PODS) || Upgrades.hasAgentUpdate(versions);
   }
 
   /** Returns one sentence for each known bug that can affect this cluster's access or records. */
@@ -63,8 +63,8 @@ public record OutdatedParts(Cluster cluster) {
   /** Returns the features of later versions whose absence can affect this cluster. */
   List<Feature> missingFeatures() {
     return Stream.of(Feature.values())
-        .filter(cluster.versions()::predates)
-        .filter(cluster.versions()::allows)
+        .filter(versions::predates)
+        .filter(versions::allows)
         .filter(feature -> uses(feature.part()) && needs(feature))
         .toList();
   }
@@ -87,21 +87,21 @@ public record OutdatedParts(Cluster cluster) {
       case IN_SYNC_READINESS, LIVE_READINESS, PEER_ADDRESSES, DISK_LINEAGE -> nodes > 1;
       case CLOCK_AHEAD_GUARD, CLOCK_STEP_RESTART -> nodes > 1;
       case LIVE_READINESS_SCRIPT, STALE_DNS_ANSWERS -> nodes > 1;
-      case LASTING_DNS_ANSWERS -> cluster.keepsStaleDnsAnswers();
-      case FREE_INODES_CHECK -> cluster.has(Feature.FREE_SPACE_CHECK);
+      case LASTING_DNS_ANSWERS -> versions.has(Feature.STALE_DNS_ANSWERS) && nodes > 1;
+      case FREE_INODES_CHECK -> versions.has(Feature.FREE_SPACE_CHECK);
       case BROKER_DISK_READINESS ->
-        cluster.hasLiveReadinessScript() && cluster.controllers().size() < nodes;
+        versions.has(Feature.LIVE_READINESS_SCRIPT) && cluster.controllers().size() < nodes;
       case VOLUME_DISK_ALERTS ->
-        cluster.has(Feature.NODE_DISK_ALERTS) && needs(Feature.NODE_DISK_ALERTS);
+        versions.has(Feature.NODE_DISK_ALERTS) && needs(Feature.NODE_DISK_ALERTS);
       case INDEPENDENT_RENEWALS ->
-        cluster.has(Feature.RENEWAL_RESTARTS)
+        versions.has(Feature.RENEWAL_RESTARTS)
             && needs(Feature.RENEWAL_RESTARTS)
             && cluster.hasListenerCertificate();
       case GUARDED_EMPTY_DISKS -> cluster.brokers().size() > 1;
-      case READINESS_AGENT -> cluster.has(Feature.IN_SYNC_READINESS);
+      case READINESS_AGENT -> versions.has(Feature.IN_SYNC_READINESS);
       case READINESS_AGENT_IN_EVERY_POD -> cluster.brokers().size() < nodes;
       case PAUSE_BETWEEN_RESTARTS ->
-        cluster.has(Feature.IN_SYNC_READINESS)
+        versions.has(Feature.IN_SYNC_READINESS)
             && nodes > 1
             && !cluster.hasRestarter()
             && !cluster.isScaledUp();
@@ -110,11 +110,11 @@ public record OutdatedParts(Cluster cluster) {
         needs(Feature.LIMITED_HOLDS)
             && cluster.brokers().stream().anyMatch(node -> !syncsByDefault(node));
       case LIMITED_HOLDS ->
-        cluster.has(Feature.LOG_COMPARISON) && cluster.brokers().size() > 1;
+        versions.has(Feature.LOG_COMPARISON) && cluster.brokers().size() > 1;
       case ELECTION_EVIDENCE, WATCHDOG_CHECKS_PARTITIONS ->
-        cluster.has(Feature.NEW_DISK_GUARD) && cluster.brokers().size() > 1;
+        versions.has(Feature.NEW_DISK_GUARD) && cluster.brokers().size() > 1;
       case POSTPONED_DURABILITY ->
-        needs(Feature.ELECTION_EVIDENCE) && !cluster.has(Feature.ELECTION_EVIDENCE);
+        needs(Feature.ELECTION_EVIDENCE) && !versions.has(Feature.ELECTION_EVIDENCE);
       case TIME_INDEX_CHECK -> cluster.brokers().stream().anyMatch(OutdatedParts::syncsByDefault);
       case TRANSACTION_MARKERS ->
         cluster.brokers().size() > 1
@@ -123,9 +123,9 @@ public record OutdatedParts(Cluster cluster) {
       case SPACE_GUARD_COUNTS_REPLICAS ->
         cluster.hasSpaceGuard() && cluster.brokers().size() > 1;
       case BACKUP_YIELDS_TO_WRITES -> cluster.hasSpaceGuard();
-      case BOUNDED_EARLY_SEGMENTS -> cluster.has(Feature.PRODUCER_ID_LIMIT);
-      case LISTENER_LIMITS -> cluster.has(Feature.CLIENT_LIMITS);
-      case PRODUCER_ID_LIMIT -> cluster.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
+      case BOUNDED_EARLY_SEGMENTS -> versions.has(Feature.PRODUCER_ID_LIMIT);
+      case LISTENER_LIMITS -> versions.has(Feature.CLIENT_LIMITS);
+      case PRODUCER_ID_LIMIT -> versions.has(Feature.CLIENT_LIMITS) && expiresProducersEarly();
       case EXPORTER_TOLERATIONS ->
         cluster.hasExporter()
             && PodSpecFields.provisionerSchedulingFields(cluster.spec()).containsKey("tolerations");
@@ -138,9 +138,7 @@ public record OutdatedParts(Cluster cluster) {
             .filter(metrics -> metrics.spec().value(MetricsSpec.ALERTS))
             .isPresent();
       case RENEWAL_RESTARTS ->
-        cluster.hasRestarter()
-            && cluster.security().isPresent()
-            && !cluster.versions().hasAgent();
+        cluster.hasRestarter() && cluster.security().isPresent() && !versions.hasAgent();
       case POLICY_KEEPS_VOLUMES_BOUND -> cluster.hasAdmissionPolicy();
       case CONTINUOUS_PROVISIONER, MANUAL_LOCKOUTS, DECLARED_RESTRICTIONS -> cluster.managesUsers();
       case MATCHED_REPLICAS -> cluster.brokers().size() > 1;

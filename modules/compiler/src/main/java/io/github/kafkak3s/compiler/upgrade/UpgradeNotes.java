@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.version.Feature;
 import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.core.kafka.KafkaReleases;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,18 +15,20 @@ import java.util.List;
 /** Selects the advice of the {@code upgrade} goal that applies to one cluster. */
 public final class UpgradeNotes {
   private final Cluster cluster;
+  private final OutputVersions versions;
   private final List<String> notes = new ArrayList<>();
 
-  private UpgradeNotes(Cluster cluster) {
+  private UpgradeNotes(Cluster cluster, OutputVersions versions) {
     this.cluster = cluster;
+    this.versions = versions;
   }
 
   /** Returns the safeguards that earlier releases lacked, and that only the user can set up. */
-  public static List<String> recommendations(Cluster cluster) {
-    UpgradeNotes selected = new UpgradeNotes(cluster);
+  public static List<String> recommendations(Cluster cluster, OutputVersions versions) {
+    UpgradeNotes selected = new UpgradeNotes(cluster, versions);
     selected.addUnsetFields();
-    if (cluster.versions().predates(Feature.LIVE_READINESS)
-        || cluster.versions().predates(Feature.CONTINUOUS_PROVISIONER)) {
+    if (versions.predates(Feature.LIVE_READINESS)
+        || versions.predates(Feature.CONTINUOUS_PROVISIONER)) {
       selected.addProjectSetup();
     }
     selected.addBuildChanges();
@@ -33,11 +36,11 @@ public final class UpgradeNotes {
   }
 
   /** Returns the limitations of a cluster's pod defaults. A note can have several lines. */
-  public static List<String> limitations(Cluster cluster) {
-    UpgradeNotes selected = new UpgradeNotes(cluster);
-    selected.notes.addAll(new KnownBugs(cluster).ofPods());
+  public static List<String> limitations(Cluster cluster, OutputVersions versions) {
+    UpgradeNotes selected = new UpgradeNotes(cluster, versions);
+    selected.notes.addAll(new KnownBugs(cluster, versions).ofPods());
     selected.addEarlyPodLimitations();
-    if (cluster.versions().predates(Feature.UNATTENDED_DISK_REPLACEMENT)
+    if (versions.predates(Feature.UNATTENDED_DISK_REPLACEMENT)
         && cluster.controllers().size() > 1) {
       selected.addDiskReplacement();
     }
@@ -89,8 +92,7 @@ public final class UpgradeNotes {
             .anyMatch(exposure -> exposure.type() == ExposureType.TLS_ROUTE),
         "Set asDefault on Traefik's entry points web and websecure (docs/external-access.md).");
     addIf(
-        cluster.versions().predates(Feature.PROGRAM_CONFIG_MAPS)
-            && cluster.brokers().size() > 1,
+        versions.predates(Feature.PROGRAM_CONFIG_MAPS) && cluster.brokers().size() > 1,
         "If a broker that you added earlier has no replicas, drain it in one commit, and cancel the drain in the next (docs/scaling.md#remove-brokers).");
   }
 
@@ -129,13 +131,13 @@ public final class UpgradeNotes {
   }
 
   private boolean isBefore(Level level) {
-    return cluster.versions().level().compareTo(level) < 0;
+    return versions.level().compareTo(level) < 0;
   }
 
   private void addDiskReplacement() {
     addIf(
-        cluster.versions().predates(Feature.FORMAT_GUARD)
-            && cluster.versions().has(Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM)
+        versions.predates(Feature.FORMAT_GUARD)
+            && versions.has(Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM)
             && cluster.release().isAtLeast(KafkaReleases.Threshold.GUARDED_FORMAT),
         """
         A controller with a replaced disk can exit with a message about spec.reformat.

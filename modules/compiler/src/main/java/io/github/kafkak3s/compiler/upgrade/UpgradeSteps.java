@@ -7,6 +7,7 @@ import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.ProvisionerSpec;
 import io.github.kafkak3s.compiler.version.BundledProgram;
 import io.github.kafkak3s.compiler.version.Feature;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.ProgramVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,9 @@ import java.util.List;
  * The manual steps of a change that replaces programs of an earlier release.
  *
  * @param cluster the cluster after the change
+ * @param versions the versions after the change
  */
-public record UpgradeSteps(Cluster cluster) {
+public record UpgradeSteps(Cluster cluster, OutputVersions versions) {
   /** Returns the steps for replacing the given version of a program with the cluster's version. */
   public List<String> from(BundledProgram program, ProgramVersion version) {
     return switch (program) {
@@ -63,7 +65,7 @@ public record UpgradeSteps(Cluster cluster) {
   }
 
   private boolean gains(Feature feature, ProgramVersion formerVersion) {
-    return cluster.has(feature) && !feature.isIn(formerVersion);
+    return versions.has(feature) && !feature.isIn(formerVersion);
   }
 
   boolean patchesProvisioner() {

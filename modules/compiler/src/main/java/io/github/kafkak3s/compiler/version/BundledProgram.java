@@ -126,10 +126,9 @@ public enum BundledProgram {
         ability -> nodes.stream().map(KafkaNode::agent).anyMatch(ability::isPossibleFor));
   }
 
-  /** Returns the actions of the program in a bundle with the given versions. */
-  public List<String> abilitiesIn(OutputVersions versions) {
-    return abilities(
-        ability -> ability != NodeAbility.REJECT_WRITES || versions.has(Feature.SPACE_GUARD));
+  /** Returns all actions of the current program, each to follow "can". */
+  public List<String> abilities() {
+    return abilities(ability -> true);
   }
 
   private List<String> abilities(Predicate<NodeAbility> filter) {

@@ -5,7 +5,7 @@ import io.github.kafkak3s.manifests.nodes.AgentPart;
 import java.util.List;
 
 /** The actions of {@code node.jar}, for the header of its ConfigMap and for the plan. */
-enum NodeAbility {
+public enum NodeAbility {
   FORMAT("decide whether a controller may format an empty disk, and repair its quorum state"),
   HOLD(
       "hold back a Kafka node whose disk is new, old or damaged, and elect leaders for offline partitions"),
@@ -26,7 +26,7 @@ enum NodeAbility {
     this.text = text;
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.compiler.version;
 
-import io.github.kafkak3s.core.kafka.KafkaRelease;
-import io.github.kafkak3s.core.kafka.KafkaReleases;
 import java.util.List;
 import java.util.Map;
 
@@ -79,12 +77,5 @@ public record OutputVersions(
     }
     boolean isEmbedded = program == BundledProgram.NODE && predates(Feature.PROGRAM_CONFIG_MAPS);
     return isEmbedded ? List.of(BundledProgram.embeddedNodeJar()) : program.jars();
-  }
-
-  /** Returns whether controllers detect automatically if it is safe to format an empty disk. */
-  public boolean detectsBootstrapAutomatically(KafkaRelease release) {
-    return has(hasEarlyFormatGuard ? Feature.FORMAT_SCRIPT_OUTSIDE_CHECKSUM : Feature.FORMAT_GUARD)
-        && allows(Feature.FORMAT_GUARD)
-        && release.isAtLeast(KafkaReleases.Threshold.GUARDED_FORMAT);
   }
 }

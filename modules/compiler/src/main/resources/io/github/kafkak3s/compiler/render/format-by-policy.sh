@@ -24,5 +24,5 @@ if [ ! -d "$metadata/__cluster_metadata-0" ] && ! grep -qx 'bootstrap=true' "$po
     tee /dev/termination-log
   exit 1
 fi
-@new-disk@@exec@@storage-tool@ format --ignore-formatted \
+@new-disk@@storage-tool@ format --ignore-formatted \
   --cluster-id=@cluster-id@@more@ --config "$config"

@@ -14,5 +14,5 @@ metadata=@metadata@
     fi
   done
 fi
-@new-disk@@controller@@exec@@storage-tool@ format --ignore-formatted \
+@new-disk@@controller@@storage-tool@ format --ignore-formatted \
   --cluster-id=@cluster-id@@more@ --config "$config"

@@ -3,8 +3,6 @@ package io.github.kafkak3s.compiler.render;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
-import io.github.kafkak3s.compiler.spec.KafkaSpec;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.core.yaml.YamlWriter;
@@ -63,12 +61,8 @@ final class Clusters {
         YamlWriter.write(applyMergePatch(Trees.parseYaml(base), Trees.parseYaml(changes)));
     Findings findings = new Findings();
     return KafkaFileReader.read("kafka.yaml", text, findings)
-        .flatMap(files -> ClusterResolver.resolve(
-            files.get(0),
-            Upgrades.NEWEST.withAgent(files.get(0).spec().value(KafkaSpec.AGENT)),
-            CATALOGUES,
-            findings,
-            new ArrayList<>()));
+        .flatMap(files ->
+            ClusterResolver.resolve(files.get(0), CATALOGUES, findings, new ArrayList<>()));
   }
 
   /** Applies a JSON merge patch, in which null removes a field. */

@@ -10,6 +10,8 @@ import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Classpath;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
+import io.github.kafkak3s.compiler.cluster.PreviousState;
+import io.github.kafkak3s.compiler.legacy.OlderDefaults;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
 import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
@@ -144,8 +146,9 @@ class LargeProgramTest {
         Map.of(BundledProgram.PROVISION, new ReleasedProgram(ProgramVersion.MEMORY, jars)),
         true,
         true);
-    Cluster cluster = ClusterResolver.resolve(
-            file, versions, new OptionCatalogues(), new Findings(), new ArrayList<>())
+    Cluster cluster = new ClusterResolver(
+            file, new OptionCatalogues(), new Findings(), new ArrayList<>())
+        .resolve(new OlderDefaults(versions), PreviousState.NONE, List.of())
         .orElseThrow();
     List<ConfigMap> maps =
         new ArrayList<>(JarConfigMapRenderer.renderAdditional(cluster, BundledProgram.PROVISION));

@@ -60,8 +60,8 @@ class LivenessProbeTest {
     Cluster cluster =
         Clusters.minimalCluster("spec: {listeners: {PEERS: {for: brokers, port: " + port + "}}}");
     List<String> command =
-        Probes.livenessProbe(cluster, cluster.pools().get(0)).getExec().getCommand().stream()
-            .map(word -> word.replace(Probes.READINESS_FILE, directory + "/readiness"))
+        AgentProbes.livenessProbe(cluster, cluster.pools().get(0)).getExec().getCommand().stream()
+            .map(word -> word.replace(AgentProbes.READINESS_FILE, directory + "/readiness"))
             .toList();
     return new ProcessBuilder(command).start().waitFor();
   }

@@ -8,7 +8,6 @@ import io.github.kafkak3s.compiler.Compilation;
 import io.github.kafkak3s.compiler.KafkaCompiler;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.nio.file.Files;
@@ -41,11 +40,7 @@ class CommittedCaStateTest {
     KafkaFile source = compilation.files().get("orders");
     return CommittedCaState.of(
             ClusterResolver.resolve(
-                    source,
-                    Upgrades.NEWEST,
-                    new OptionCatalogues(),
-                    new Findings(),
-                    new ArrayList<>())
+                    source, new OptionCatalogues(), new Findings(), new ArrayList<>())
                 .orElseThrow(),
             compilation.bundles().get(0),
             project.resolve("deploy"))

@@ -3,7 +3,6 @@ package io.github.kafkak3s.compiler.secrets;
 import io.github.kafkak3s.compiler.cluster.Cluster;
 import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.spec.KafkaFileReader;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class SecuredCluster {
     Findings findings = new Findings();
     return KafkaFileReader.read("kafka.yaml", text, findings)
         .flatMap(files -> ClusterResolver.resolve(
-            files.get(0), Upgrades.NEWEST, new OptionCatalogues(), findings, new ArrayList<>()))
+            files.get(0), new OptionCatalogues(), findings, new ArrayList<>()))
         .orElseThrow(() -> new AssertionError(findings.sorted().toString()));
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.core.diagnostics.Resources;
 import io.github.kafkak3s.manifests.nodes.LiveReadinessScript;
 import io.github.kafkak3s.manifests.nodes.LiveReadinessScript.Check;
 import java.io.IOException;
@@ -150,7 +151,8 @@ class LiveReadinessScriptTest {
     write(
         "probe",
         "sleep() { " + kafkaWrites + " :; }\n"
-            + new LiveReadinessScript(checks, ".", ".", ".", "stat", "/bin/sh topics", 64).text());
+            + new LiveReadinessScript(checks, ".", ".", ".", "stat", "/bin/sh topics", 64)
+                .text(Resources.readText(LiveReadinessScript.class, LiveReadinessScript.TEMPLATE)));
     List<String> command = new ArrayList<>(shell.command());
     command.add("probe");
     ProcessBuilder builder =

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.manifests.nodes;
 
-import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +27,9 @@ public record LiveReadinessScript(
     String processStatFile,
     String topicsCommand,
     long heapMebibytes) {
+
+  /** The name of the resource with the current text. */
+  public static final String TEMPLATE = "live-readiness.sh";
 
   /** The time for which the script waits for a file to change. */
   public static final int WAIT_SECONDS = 15;
@@ -59,20 +61,20 @@ public record LiveReadinessScript(
     }
   }
 
-  private static final List<Section> SECTIONS = Stream.of(
-          Resources.readText(LiveReadinessScript.class, "live-readiness.sh").split("#@ ", -1))
-      .skip(1)
-      .map(Section::parse)
-      .toList();
-
   /** Returns whether writes with this interval are frequent enough. Zero turns them off. */
   public static boolean canWaitFor(long intervalMillis) {
     return intervalMillis > 0 && intervalMillis <= MAX_INTERVAL_MILLIS;
   }
 
-  /** Returns the script with the parameters filled in. */
-  public String text() {
-    return SECTIONS.stream()
+  /**
+   * Returns the script with the parameters filled in.
+   *
+   * @param template the text of {@link #TEMPLATE}, or of an older version
+   */
+  public String text(String template) {
+    return Stream.of(template.split("#@ ", -1))
+        .skip(1)
+        .map(Section::parse)
         .filter(section -> section.checks().stream().anyMatch(checks::contains))
         .map(Section::template)
         .collect(Collectors.joining())

@@ -1,6 +1,5 @@
 package io.github.kafkak3s.manifests.start;
 
-import io.github.kafkak3s.core.diagnostics.Resources;
 import java.util.List;
 
 /**
@@ -16,17 +15,20 @@ import java.util.List;
  * failed disk.
  */
 public final class FreeSpaceCheck {
-  /** The shell functions with which the script starts. */
-  public static final String FUNCTIONS =
-      Resources.readText(FreeSpaceCheck.class, "free-space-check.sh");
+  /** The name of the resource with the shell functions with which the script starts. */
+  public static final String TEMPLATE = "free-space-check.sh";
 
   private static final String EXEC = "exec \"$@\"\n";
 
   private FreeSpaceCheck() {}
 
-  /** Returns a command that checks each volume, and then replaces itself with its arguments. */
-  public static List<String> command(List<String> mountPaths) {
-    StringBuilder script = new StringBuilder(FUNCTIONS);
+  /**
+   * Returns a command that checks each volume, and then replaces itself with its arguments.
+   *
+   * @param functions the text of {@link #TEMPLATE}, or of an older version
+   */
+  public static List<String> command(String functions, List<String> mountPaths) {
+    StringBuilder script = new StringBuilder(functions);
     for (String path : mountPaths) {
       script.append("require_space ").append(path).append('\n');
     }

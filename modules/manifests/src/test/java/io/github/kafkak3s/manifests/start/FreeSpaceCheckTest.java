@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.kafkak3s.Requirement;
 import io.github.kafkak3s.Requires;
+import io.github.kafkak3s.core.diagnostics.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the check with a stub for {@code stat}, and with {@code printf} in place of Kafka. */
 @Requires(Requirement.BASH)
 class FreeSpaceCheckTest {
-  private static final List<String> COMMAND =
-      FreeSpaceCheck.command(List.of("/var/lib/kafka/data-0", "/var/lib/kafka/data-1"));
+  private static final List<String> COMMAND = FreeSpaceCheck.command(
+      Resources.readText(FreeSpaceCheck.class, FreeSpaceCheck.TEMPLATE),
+      List.of("/var/lib/kafka/data-0", "/var/lib/kafka/data-1"));
   private static final String ENOUGH = disk(16384, "16384", 1_000_000);
   private static final String TOO_LITTLE = disk(16383, "16384", 1_000_000);
   private static final String FAILED = "return 1";

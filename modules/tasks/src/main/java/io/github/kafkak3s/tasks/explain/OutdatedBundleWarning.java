@@ -92,7 +92,8 @@ final class OutdatedBundleWarning {
     }
     StringBuilder warnings = new StringBuilder();
     for (Cluster cluster : compilation.get().clusters().values()) {
-      List<String> bugs = new KnownBugs(cluster).fixedBy(safeguards::contains);
+      List<String> bugs = new KnownBugs(cluster, compilation.get().versionsOf(cluster))
+          .fixedBy(safeguards::contains);
       if (!bugs.isEmpty() && (environment == null || environment.equals(cluster.directory()))) {
         warnings.append(describe(project, cluster, bugs));
       }

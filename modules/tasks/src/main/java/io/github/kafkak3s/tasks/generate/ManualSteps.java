@@ -7,7 +7,6 @@ import io.github.kafkak3s.compiler.plan.Change;
 import io.github.kafkak3s.compiler.plan.Change.Section;
 import io.github.kafkak3s.compiler.plan.Plan;
 import io.github.kafkak3s.compiler.plan.ProgramChanges;
-import io.github.kafkak3s.compiler.render.RenewalWatch;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.spec.Located;
@@ -80,7 +79,8 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
   }
 
   private List<Plan.Step> upgradeSteps(String directory, List<Change> planned) {
-    UpgradeSteps upgrade = new UpgradeSteps(compilation.clusters().get(directory));
+    UpgradeSteps upgrade = new UpgradeSteps(
+        compilation.clusters().get(directory), compilation.versions().get(directory));
     return ProgramChanges.upgradesIn(planned).entrySet().stream()
         .flatMap(former -> upgrade.from(former.getKey(), former.getValue()).stream())
         .map(text ->
@@ -151,9 +151,7 @@ record ManualSteps(Project project, Compilation compilation, BundleChanges chang
             .flatMap(Security.Issuer::duration)
             .isPresent()
         || cluster.hasListenerCertificate();
-    return mayBeShortLived
-        && !cluster.reloadsCertificates()
-        && !new RenewalWatch(cluster).isEnabled();
+    return mayBeShortLived && !cluster.reloadsCertificates() && !cluster.restartsAfterRenewal();
   }
 
   private static boolean restoresAutomatically(KafkaSpec spec) {

@@ -24,7 +24,7 @@ final class UnmodifiedKafkaSteps {
 
   /** Returns the steps for a new cluster, or no steps if the cluster has the agent. */
   static List<Plan.Step> of(Cluster cluster, BuildModule module) {
-    if (cluster.versions().hasAgent()) {
+    if (cluster.hasAgent()) {
       return List.of();
     }
     String status = module.goalCommand("status", Map.of());

@@ -20,7 +20,8 @@ record UpgradeNotices(Project project) {
     Map<Notice, List<String>> directories = new LinkedHashMap<>();
     compilation
         .clusters()
-        .forEach((directory, cluster) -> noticesFor(new OutdatedParts(cluster))
+        .forEach((directory, cluster) -> noticesFor(
+                new OutdatedParts(cluster, compilation.versionsOf(cluster)))
             .forEach(notice -> directories
                 .computeIfAbsent(notice, any -> new ArrayList<>())
                 .add(project.outputDisplayPath() + "/" + directory)));

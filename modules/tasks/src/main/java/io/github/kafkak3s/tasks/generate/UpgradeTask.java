@@ -11,6 +11,7 @@ import io.github.kafkak3s.compiler.upgrade.LeftoverNotes;
 import io.github.kafkak3s.compiler.upgrade.OutdatedParts;
 import io.github.kafkak3s.compiler.upgrade.UpgradeNotes;
 import io.github.kafkak3s.compiler.version.Level;
+import io.github.kafkak3s.compiler.version.OutputVersions;
 import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.tasks.CompileStep;
@@ -98,10 +99,12 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
   private void requireCompleteUpgrade(Project project, Compilation committed, Compilation upgraded)
       throws TaskFailureException {
     for (Cluster cluster : upgraded.clusters().values()) {
-      Level level = committed.clusters().get(cluster.directory()).versions().level();
+      Level level = committed.versionsOf(cluster).level();
       Level target = restartKafka ? Upgrades.newestLevelReachableFrom(level) : level;
-      if (!new OutdatedParts(cluster).withoutRestart().isEmpty()
-          || cluster.versions().level().compareTo(target) < 0) {
+      if (!new OutdatedParts(cluster, upgraded.versionsOf(cluster))
+              .withoutRestart()
+              .isEmpty()
+          || upgraded.versionsOf(cluster).level().compareTo(target) < 0) {
         List<String> reasons = new ArrayList<>(upgraded.notes());
         reasons.removeAll(committed.notes());
         throw new TaskFailureException(
@@ -124,7 +127,8 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
       boolean skipsLevel = step.committed().parents().stream()
           .flatMap(parent -> parent.read(cluster.directory(), VersionReader::levelsIn).stream())
           .map(Upgrades::newestLevelReachableFrom)
-          .anyMatch(reachable -> reachable.compareTo(cluster.versions().level()) < 0);
+          .anyMatch(
+              reachable -> reachable.compareTo(upgraded.versionsOf(cluster).level()) < 0);
       if (skipsLevel) {
         throw new TaskFailureException(
             "%s/%s needs two rolling updates. Commit the first, wait until it has rolled out, and then upgrade again"
@@ -136,24 +140,25 @@ public record UpgradeTask(boolean restartKafka, boolean dryRun, boolean skipLint
   private void printNotes(Project project, Compilation committed, Compilation upgraded) {
     upgraded.clusters().forEach((directory, cluster) -> {
       Cluster before = committed.clusters().get(directory);
+      OutputVersions versions = committed.versionsOf(before);
       if (dryRun) {
         printList(
             project,
             "Known bugs of the programs in %s, until you upgrade".formatted(directory),
-            new KnownBugs(before).ofPrograms());
+            new KnownBugs(before, versions).ofPrograms());
       }
       printList(
           project,
           "Recommended for %s, in a later commit".formatted(directory),
-          UpgradeNotes.recommendations(before));
+          UpgradeNotes.recommendations(before, versions));
       printList(
           project,
           "To review in %s, because an upgrade does not change it".formatted(directory),
-          LeftoverNotes.of(before));
+          LeftoverNotes.of(before, versions));
       printList(
           project,
           "Limitations of %s, until you upgrade with -Dkafka-k3s.restartKafka".formatted(directory),
-          UpgradeNotes.limitations(cluster));
+          UpgradeNotes.limitations(cluster, upgraded.versionsOf(cluster)));
     });
   }
 

@@ -6,7 +6,6 @@ import io.github.kafkak3s.compiler.cluster.ClusterResolver;
 import io.github.kafkak3s.compiler.secrets.CommittedCaState;
 import io.github.kafkak3s.compiler.secrets.SecretDirectory;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
-import io.github.kafkak3s.compiler.version.Upgrades;
 import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.kafka.OptionCatalogues;
 import io.github.kafkak3s.manifests.bundle.Bundle;
@@ -53,7 +52,7 @@ public record LocalSecrets(
    */
   public static Optional<Cluster> resolveCluster(KafkaFile source) {
     return ClusterResolver.resolve(
-        source, Upgrades.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
+        source, new OptionCatalogues(), new Findings(), new ArrayList<>());
   }
 
   static Path resolveSecretsPath(BuildModule module, Cluster cluster, File configuredDirectory) {

@@ -5,7 +5,7 @@ groups:
       - alert: KafkaBackupOverdue
         expr: >-
           time() - max by (namespace, cronjob) (
-          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob=~"@backups@"}@unlessFuture@
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob=~"@backups@"} < time() + 900
           or kube_cronjob_created{namespace="@namespace@", cronjob=~"@backups@"}) > @seconds@
         for: 15m
         labels: {severity: critical}
@@ -22,7 +22,7 @@ groups:
       - alert: KafkaBackupNotPruned
         expr: >-
           time() - max by (namespace, cronjob) (
-          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@prune@"}@unlessFuture@
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@prune@"} < time() + 900
           or kube_cronjob_created{namespace="@namespace@", cronjob="@prune@"}) > 129600
         for: 15m
         labels: {severity: warning}
@@ -34,11 +34,11 @@ groups:
         expr: >-
           (max by (namespace, cronjob) (kube_cronjob_status_last_schedule_time{namespace="@namespace@", cronjob="@verify@"})
           > max by (namespace, cronjob) (
-          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"}@unlessFuture@
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"} < time() + 900
           or kube_cronjob_created{namespace="@namespace@", cronjob="@verify@"})
           and on (namespace, cronjob) kube_cronjob_status_active == 0)
           or time() - max by (namespace, cronjob) (
-          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"}@unlessFuture@
+          kube_cronjob_status_last_successful_time{namespace="@namespace@", cronjob="@verify@"} < time() + 900
           or kube_cronjob_created{namespace="@namespace@", cronjob="@verify@"}) > 172800
         for: 15m
         labels: {severity: critical}

@@ -1,6 +1,7 @@
-package io.github.kafkak3s.compiler.render;
+package io.github.kafkak3s.compiler.previous;
 
 import io.github.kafkak3s.compiler.cluster.Cluster;
+import io.github.kafkak3s.compiler.render.Annotations;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
 import io.github.kafkak3s.compiler.version.AdmissionPolicyVersion;
 import io.github.kafkak3s.compiler.version.BundledProgram;
@@ -41,14 +42,13 @@ public final class VersionAnnotations {
   private VersionAnnotations() {}
 
   /** Adds the annotations that belong on an already patched object. */
-  static void addTo(Map<String, Object> object, Cluster cluster) {
-    OutputVersions versions = cluster.versions();
+  public static void addTo(Map<String, Object> object, Cluster cluster, OutputVersions versions) {
     if (versions.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
       add(object, DEFAULTS, versions.level());
       if (versions.initialLevel() != versions.level()) {
         add(object, FORMED_WITH, versions.initialLevel());
       }
-      if (isAssumedFormed(cluster)) {
+      if (isAssumedFormed(cluster, versions)) {
         Annotations.addIfAbsent(object, ASSUMED_FORMED, "true");
       }
       if (!versions.hasAgent()) {
@@ -71,11 +71,11 @@ public final class VersionAnnotations {
    * Reused disks show that a cluster has formed, whereas a {@code bootstrap: false} may be
    * inherited or copied.
    */
-  private static boolean isAssumedFormed(Cluster cluster) {
-    return cluster.has(Feature.ASSUMED_FORMATION)
+  private static boolean isAssumedFormed(Cluster cluster, OutputVersions versions) {
+    return versions.has(Feature.ASSUMED_FORMATION)
         && cluster.previous().mayBeUnformed()
         && !cluster.spec().value(KafkaSpec.BOOTSTRAP)
-        && cluster.versions().initialLevel() == Level.INITIAL
+        && versions.initialLevel() == Level.INITIAL
         && cluster.spec().existingLogDir().isEmpty();
   }
 

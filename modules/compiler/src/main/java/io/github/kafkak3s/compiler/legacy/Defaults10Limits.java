@@ -1,5 +1,6 @@
-package io.github.kafkak3s.compiler.cluster;
+package io.github.kafkak3s.compiler.legacy;
 
+import io.github.kafkak3s.compiler.cluster.ClientLimits;
 import io.github.kafkak3s.core.kafka.BrokerConfig;
 import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 import java.time.Duration;

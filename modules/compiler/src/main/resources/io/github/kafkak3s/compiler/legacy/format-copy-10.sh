@@ -1,0 +1,3 @@
+if [ -n "$copy" ]; then
+  cp -fLR @config@/* "$copy/"
+fi
