@@ -74,8 +74,10 @@ public record KnownBugs(Cluster cluster, OutputVersions versions) {
       case BACKUP_YIELDS_TO_WRITES -> "Delete the Job of such a backup.";
       case FREE_SPACE_CHECK ->
         "Free space before Kafka restarts. If all partition directories already end in -stray, the controllers have lost their metadata. Then copy the disks, and restore a backup (docs/backup.md).";
-      case LIVE_READINESS_SCRIPT -> "Run mvn kafka-k3s:status before each drain.";
-      case PEER_ADDRESSES, STALE_DNS_ANSWERS ->
+      case FREE_INODES_CHECK -> "Check the free inodes with df -i before Kafka restarts.";
+      case LIVE_READINESS_SCRIPT, BROKER_DISK_READINESS ->
+        "Run mvn kafka-k3s:status before each drain.";
+      case PEER_ADDRESSES, STALE_DNS_ANSWERS, LASTING_DNS_ANSWERS ->
         "Run two CoreDNS replicas (docs/running.md#run-two-coredns-replicas).";
       case LISTENER_CERTIFICATE_ALERT -> "Monitor that certificate yourself.";
       case NODE_DISK_ALERTS -> "Monitor the disks yourself.";

@@ -33,12 +33,17 @@ final class OutdatedBundleWarning {
       "full-disks",
       Set.of(
           Feature.FREE_SPACE_CHECK,
+          Feature.FREE_INODES_CHECK,
           Feature.SPACE_GUARD,
           Feature.SPACE_GUARD_COUNTS_REPLICAS,
           Feature.BOUNDED_COMPACTION,
           Feature.BACKUP_YIELDS_TO_WRITES),
       "k3s-server-down",
-      Set.of(Feature.PEER_ADDRESSES, Feature.STALE_DNS_ANSWERS, Feature.LIVE_READINESS_SCRIPT),
+      Set.of(
+          Feature.PEER_ADDRESSES,
+          Feature.STALE_DNS_ANSWERS,
+          Feature.LASTING_DNS_ANSWERS,
+          Feature.LIVE_READINESS_SCRIPT),
       "power-cut",
       Set.of(
           Feature.NEW_DISK_GUARD,
