@@ -35,7 +35,7 @@ public final class StateParts {
     return withChecksums(splitByHash(state, StateParts::keyOf), state);
   }
 
-  /** Appends the {@code part} lines to each part of a state. */
+  /** Appends the checksums of the whole state to each part. */
   public static List<String> withChecksums(List<String> parts, String state) {
     String checksums = NameSections.checksumsOf(List.of(state))
         .lines()
