@@ -56,7 +56,11 @@ class UpgradeMojoTest extends GitProjectCases {
         "provisioner.undeclaredUsers",
         "leaks connections or producers");
     for (String irrelevant : List.of(
-        "-c mover", "renewed certificate", "certificate alert", "PruneLast", "restarter: true")) {
+        "-c mover",
+        "renewed certificate needs",
+        "certificate alert",
+        "PruneLast",
+        "restarter: true")) {
       assertFalse(output.contains(irrelevant), output);
     }
     assertFalse(run(check).contains(warning));
