@@ -78,8 +78,8 @@ class NamesDoNotAffectFindingsTest {
   Stream<DynamicTest> findingsAndLinesEqualThoseOfNeutralNames() {
     List<String> expected = findings(NEUTRAL_NAMES);
     assertTrue(
-        expected.containsAll(List.of(
-            "KK3014 ERROR 7", "KK7004 WARNING 20", "KK6002 INFO 22", "KK6002 WARNING 28")),
+        expected.containsAll(
+            List.of("KK3014 ERROR 7", "KK7004 WARNING 20", "KK6002 INFO 22", "KK6002 WARNING 28")),
         expected::toString);
     return namings().stream()
         .filter(names -> !RESERVED_POOL_NAMES.contains(names.get(1)))
