@@ -88,7 +88,7 @@ class ProtectStarterE2E {
         .replace("greetings", ClientProgram.TOPIC)
         .replace("s3:https://s3.example.com/backups/kafka", repository);
     testCluster.project().write("kafka.yaml", file);
-    run(page.findBlock("kafka-k3s:secrets", "<file>", ProductionChecks.CREDENTIALS_FILE));
+    run(page.findBlock("kafka-k3s:secrets", "FILE", ProductionChecks.CREDENTIALS_FILE));
     deploy();
   }
 

@@ -144,6 +144,11 @@ public final class KafkaReleases {
     return List.copyOf(all);
   }
 
+  /** Returns the release that {@code init} writes into a new kafka.yaml. */
+  public static KafkaRelease forNewClusters() {
+    return find("4.3.1").orElseThrow();
+  }
+
   public static KafkaRelease newest() {
     return ALL.get(ALL.size() - 1);
   }

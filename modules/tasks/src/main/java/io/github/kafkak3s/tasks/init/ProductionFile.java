@@ -64,12 +64,11 @@ record ProductionFile(
   String render() {
     BrokerSize size = placement().map(Placement::size).orElse(BrokerSize.STANDARD);
     DefaultRetention.Limits limits = DefaultRetention.limitsFor(
-        size.volume(),
-        new OptionCatalogues().of(KafkaReleases.find(Template.KAFKA_VERSION).orElseThrow()));
+        size.volume(), new OptionCatalogues().of(KafkaReleases.forNewClusters()));
     Map<String, String> values = new HashMap<>();
     values.put("name", name);
     values.put("labels", labels());
-    values.put("version", Template.KAFKA_VERSION);
+    values.put("version", KafkaReleases.forNewClusters().version());
     values.put("clusterId", clusterId);
     values.put("agent", Boolean.toString(hasAgent));
     values.put("policy", Boolean.toString(hasAdmissionPolicy()));

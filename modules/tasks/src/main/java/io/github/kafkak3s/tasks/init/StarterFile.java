@@ -1,5 +1,6 @@
 package io.github.kafkak3s.tasks.init;
 
+import io.github.kafkak3s.core.kafka.KafkaReleases;
 import io.github.kafkak3s.core.kubernetes.Names;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class StarterFile {
             "name",
             name,
             "version",
-            Template.KAFKA_VERSION,
+            KafkaReleases.forNewClusters().version(),
             "clusterId",
             clusterId,
             "agent",

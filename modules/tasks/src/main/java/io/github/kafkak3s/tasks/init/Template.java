@@ -7,9 +7,6 @@ import java.util.regex.Pattern;
 
 /** Fills the placeholders, such as {@code @name@}, in a kafka.yaml of this package's resources. */
 final class Template {
-  /** The Kafka release of a new cluster. */
-  static final String KAFKA_VERSION = "4.3.1";
-
   /** A placeholder on a line of its own stands for whole lines, or for none. */
   private static final Pattern PLACEHOLDER = Pattern.compile("(?m)^@(\\w+)@\n|@(\\w+)@");
 
