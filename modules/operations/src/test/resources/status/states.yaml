@@ -1647,13 +1647,6 @@ quorum: |
   org.apache.kafka.common.errors.SslAuthenticationException: Failed to process post-handshake messages
   Caused by: javax.net.ssl.SSLHandshakeException: (handshake_failure) Received fatal alert: handshake_failure
 ---
-state: disk without free inodes
-at: [kafka-1]
-kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
-log: |
-  kafka-1 cannot start: No space left on device. Kafka needs more free inodes in /var/lib/kafka/data.
-  See: mvn kafka-k3s:explain -Dpage=full-disks
----
 state: Kafka that starts again on its full disk
 at: [kafka-1]
 kafka: {restartCount: 4, state: {running: {startedAt: "2026-12-20T18:44:50Z"}}, lastState: {terminated: {exitCode: 1, reason: Error, startedAt: "2026-12-20T18:42:00Z", finishedAt: "2026-12-20T18:42:20Z", message: "java.io.IOException: No space left on device"}}}
@@ -3548,3 +3541,10 @@ partitions: "Topic: __transaction_state\tPartitionCount: 1\tReplicationFactor: 3
 ---
 state: internal topic with too few replicas for the new minimum ISR
 partitions: "Topic: __transaction_state\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=1\n\tTopic: __transaction_state\tPartition: 0\tLeader: 0\tReplicas: 0\tIsr: 0\n"
+---
+state: disk without free inodes
+at: [kafka-1]
+kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1, reason: Error, finishedAt: "2026-12-20T18:44:05Z"}}}
+log: |
+  kafka-1 cannot start: No space left on device. Kafka needs more free inodes in /var/lib/kafka/data.
+  See: mvn kafka-k3s:explain -Dpage=full-disks
