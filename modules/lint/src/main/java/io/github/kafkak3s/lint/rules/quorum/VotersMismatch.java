@@ -118,8 +118,9 @@ public final class VotersMismatch implements ClusterRule {
                   + (voters.voters().size() < cluster.controllers().size()
                       ? MORE_VOTERS_WARNING
                       : ""));
-      voters.voters().stream()
-          .filter(voter -> problems.listsEachControllerOnce(voters))
+      List<Voter> candidates =
+          problems.listsEachControllerOnce(voters) ? voters.voters() : List.of();
+      candidates.stream()
           .filter(voter -> problems.findSharedAddress(voter, voters).isPresent())
           .findFirst()
           .ifPresent(voter -> report
