@@ -17,10 +17,14 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.api.plugin.testing.Basedir;
 import org.apache.maven.api.plugin.testing.InjectMojo;
@@ -108,13 +112,10 @@ class SecretsMojoTest {
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void listsManySecretsInFiles(SecretsMojo secrets) throws Exception {
     String directory = configureSecretsDirectory(secrets);
-    String users = IntStream.range(0, 100)
-        .mapToObj(i -> "u%1$s: {namespace: team-%1$s}".formatted(i))
-        .collect(Collectors.joining(", "));
     Path file = Files.writeString(
         temporary.resolve("kafka.yaml"),
         Files.readString(Path.of("src/test/resources/goals/secured.yaml"))
-            .replace("shop: {}", users));
+            .replace("shop: {}", usersInOwnNamespaces(100)));
     MojoExtension.setVariableValueToObject(secrets, "file", file.toFile());
     secrets.execute();
 
@@ -128,10 +129,59 @@ class SecretsMojoTest {
     assertEquals("-f=" + directory + "/orders-tls.yaml", created.get(0));
     assertEquals(
         102, Files.readAllLines(temporary.resolve("orders/all-secrets.txt")).size());
-    String output = mockingDetails(log).getInvocations().stream()
+    String output = printedText();
+    assertTrue(output.replace(directory, "").length() < 2_000, output);
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void adviceForAnotherCaDeletesOnlyTheNewFiles(SecretsMojo secrets) throws Exception {
+    assertAdviceDeletesOnlyTheNewFiles(secrets, 1);
+  }
+
+  @Test
+  @InjectMojo(goal = "secrets", pom = "pom.xml")
+  void adviceForAnotherCaDeletesOnlyTheNewFilesOfManyUsers(SecretsMojo secrets) throws Exception {
+    assertAdviceDeletesOnlyTheNewFiles(secrets, 12);
+  }
+
+  private void assertAdviceDeletesOnlyTheNewFiles(SecretsMojo secrets, int userCount)
+      throws Exception {
+    configureBackups(secrets, """
+          tls: {secret: orders-tls}
+          authentication: scram-sha-512
+          users: {%s}
+        """.formatted(usersInOwnNamespaces(userCount)));
+    Path directory = Files.createDirectories(temporary.resolve("orders"));
+    Files.writeString(directory.resolve("storage.yaml"), "kind: Secret");
+    secrets.execute();
+
+    Matcher removal =
+        Pattern.compile("a different CA.* again: (.*rm .*) && .*kubectl").matcher(printedText());
+    assertTrue(removal.find(), printedText());
+    run("sh", "-c", removal.group(1));
+
+    try (Stream<Path> files = Files.walk(temporary)) {
+      assertEquals(
+          List.of("kafka.yaml", "orders-backup-password.yaml", "storage.yaml"),
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.endsWith(".yaml") || name.endsWith(".crt"))
+              .sorted()
+              .toList());
+    }
+  }
+
+  private static String usersInOwnNamespaces(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "u%1$s: {namespace: team-%1$s}".formatted(i))
+        .collect(Collectors.joining(", "));
+  }
+
+  private String printedText() {
+    return mockingDetails(log).getInvocations().stream()
         .map(call -> call.getArguments()[0].toString())
         .collect(Collectors.joining("\n"));
-    assertTrue(output.replace(directory, "").length() < 2_000, output);
   }
 
   /**
@@ -263,7 +313,7 @@ class SecretsMojoTest {
     assertFalse(Files.exists(temporary.resolve("staging/orders-backup-password.yaml")));
   }
 
-  private void configureBackups(SecretsMojo secrets, String environments) throws Exception {
+  private void configureBackups(SecretsMojo secrets, String moreLines) throws Exception {
     configureSecretsDirectory(secrets);
     Path file = Files.writeString(temporary.resolve("kafka.yaml"), """
         apiVersion: kafka-k3s/v1
@@ -273,7 +323,7 @@ class SecretsMojoTest {
           version: 4.3.1
           nodePools: {orders: {replicas: 1, storage: {size: 9Gi}}}
           backup: {repository: "s3:https://s3.example.com/backups"}
-        """ + environments);
+        """ + moreLines);
     MojoExtension.setVariableValueToObject(secrets, "file", file.toFile());
   }
 
@@ -291,10 +341,16 @@ class SecretsMojoTest {
   }
 
   private void git(String... arguments) throws Exception {
-    ProcessBuilder git = new ProcessBuilder("git", "-c", "commit.gpgSign=false");
-    git.command().addAll(List.of(arguments));
-    Process process =
-        git.directory(temporary.toFile()).redirectErrorStream(true).start();
+    List<String> command = new ArrayList<>(List.of("git", "-c", "commit.gpgSign=false"));
+    command.addAll(List.of(arguments));
+    run(command.toArray(String[]::new));
+  }
+
+  private void run(String... command) throws Exception {
+    Process process = new ProcessBuilder(command)
+        .directory(temporary.toFile())
+        .redirectErrorStream(true)
+        .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
   }

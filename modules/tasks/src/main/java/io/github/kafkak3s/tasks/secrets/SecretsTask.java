@@ -202,7 +202,8 @@ public record SecretsTask(
         "new-secrets.txt",
         Optional.of("-f"),
         result.createdSecrets().stream().map(file).toList());
-    written.writeIfLong(PrivateDirectory.openOrCreate(files.path()));
+    PrivateDirectory secrets = PrivateDirectory.openOrCreate(files.path());
+    written.writeIfLong(secrets);
     String directory = ShellQuoting.quoteIfNeeded(shown);
     // Create the CA's Secret first. If the cluster already has a CA, kubectl then fails before it
     // creates any other Secret.
@@ -220,10 +221,15 @@ public record SecretsTask(
           + " is a new certificate authority (CA). Its private key gives full access to the"
           + " Kafka cluster, and is needed to add users and renew certificates. Apply or"
           + " encrypt this Secret too, because mvn clean deletes the local file");
-      output.info(
-          ("If kubectl reports AlreadyExists, the cluster already has a different CA. Fetch its"
-                  + " Secrets, and then run the secrets goal again: rm %s/*.yaml %s && %s")
-              .formatted(directory, certificate, files.fetchCommand()));
+      // The directory can also hold the only copy of the backup password.
+      List<String> unusable = new ArrayList<>(written.entries());
+      unusable.add(file.apply(result.createdCaSecret().get()));
+      unusable.add(certificate);
+      ArgumentList toDelete = new ArgumentList("new-ca-files.txt", Optional.empty(), unusable);
+      toDelete.writeIfLong(secrets);
+      output.info("If kubectl reports AlreadyExists, the cluster already has a different CA. Fetch"
+          + " its Secrets, and then run the secrets goal again: "
+          + toDelete.appendTo("rm", directory) + " && " + files.fetchCommand());
     }
   }
 
