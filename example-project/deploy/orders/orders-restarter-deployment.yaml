@@ -28,7 +28,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/restarter: "true"
       annotations:
-        kafka-k3s/config-sha256: 350796e01297d4c8097309dfedbb2dea9167286c61cb8c0328946622210390e6
+        kafka-k3s/config-sha256: c65b062611af699aaad0df19908772fd7a80bd08593a4dd269162d60ff36274e
     spec:
       serviceAccountName: orders-restarter
       automountServiceAccountToken: true
@@ -57,7 +57,7 @@ spec:
             - io.github.kafkak3s.restarter.Restarter
             - /tmp/status
           args:
-            - orders=328d19219b
+            - orders=a118e00952
           env:
             - name: TLS_SECRETS
               value: orders 9094 /etc/kafka-k3s-certificates/orders-tls

@@ -10,8 +10,9 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/rollout: 328d19219b
-    kafka-k3s/defaults: "16"
+    kafka-k3s/rollout: a118e00952
+    kafka-k3s/defaults: "17"
+    kafka-k3s/formed-with-defaults: "16"
     kafka-k3s/agent: "false"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     kafka-k3s/brokers: orders-0 orders-1 orders-2
@@ -130,17 +131,21 @@ spec:
             - KAFKA_HEAP_OPTS=-Xms512m -Xmx512m
             - KAFKA_GC_LOG_OPTS=-Xlog:gc*:file=/var/log/kafka/gc.log:time,tags:filecount=4,filesize=16M
             - KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/etc/kafka-k3s/log4j2.yaml
-            - KAFKA_OPTS=-Dsun.net.inetaddr.stale.ttl=604800 -XX:+ExitOnOutOfMemoryError
+            - KAFKA_OPTS=-Dsun.net.inetaddr.stale.ttl=315360000 -XX:+ExitOnOutOfMemoryError
             - /bin/bash
             - -c
             - |
-              # Kafka erases a log if it runs out of space while recovering it, so it must not start on a full disk.
-              require_space() {
-                free=$(stat -f -c '%a * %S' "$1") || return 0
-                [ $((free / 1048576)) -lt 64 ] || return 0
-                echo "$POD_NAME cannot start: No space left on device. Kafka needs 64 MiB free in $1."
+              # Kafka erases a log if it runs out of space or inodes while recovering it, so it must not start on a full disk.
+              refuse() {
+                echo "$POD_NAME cannot start: No space left on device. Kafka needs $1."
                 echo "See: mvn kafka-k3s:explain -Dpage=full-disks"
                 exit 1
+              }
+              require_space() {
+                free=$(stat -f -c '%a * %S' "$1") && inodes=$(stat -f -c %d "$1") && total=$(stat -f -c %c "$1") || return 0
+                ((free >= 64 * 1048576)) || refuse "64 MiB free in $1"
+                # A file system without a limit reports a total of 0, or -1 free inodes.
+                ((inodes >= 16384 || inodes >= total / 10 || inodes < 0)) || refuse "more free inodes in $1"
               }
               require_space /var/lib/kafka/data
               exec "$@"
@@ -228,7 +233,7 @@ spec:
       dnsConfig:
         options:
           - name: attempts
-            value: "1"
+            value: "2"
           - name: timeout
             value: "1"
   volumeClaimTemplates:
