@@ -162,6 +162,13 @@ class UpgradeTest {
   }
 
   @Test
+  void planOfClusterWithoutAgentDoesNotNameTheAgentsJar() throws IOException {
+    writeReleasedProject(new ReleasedBundle("stale-dns-answers", Level.UNATTENDED_KAFKA), project);
+
+    assertPlan("stale-dns-answers", planOf(upgrade(UpgradeScope.PROGRAMS_AND_PODS)));
+  }
+
+  @Test
   void plansNewAdmissionPolicyByItsEffects() throws IOException {
     writeReleasedProject(new ReleasedBundle("admission-policy", Level.IN_SYNC_READINESS), project);
 

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists the protections that running Kafka nodes gain or lose with parts of the agent. */
+/**
+ * Lists the protections that running Kafka nodes gain or lose with parts of the agent, or with the
+ * settings that replace those parts in a cluster without the agent.
+ */
 record AgentChanges(IndexedBundle before, IndexedBundle after) {
   private static final String UNKNOWN_OPTIONS =
       "The JVM options are no longer known, so they may turn off the agent's protections.";
@@ -55,13 +58,20 @@ record AgentChanges(IndexedBundle before, IndexedBundle after) {
         .toList();
   }
 
-  private static Change change(Section section, Set<Detail> details) {
+  private Change change(Section section, Set<Detail> details) {
+    if (lacksAgent(before) && lacksAgent(after)) {
+      return Change.unnamed(section, Action.CHANGE, Subject.CLUSTER, List.copyOf(details));
+    }
     return Change.named(
         section,
         Action.CHANGE,
         Subject.PROGRAM,
         BundledProgram.NODE.fileName(),
         List.copyOf(details));
+  }
+
+  private static boolean lacksAgent(IndexedBundle bundle) {
+    return bundle.nodes().values().stream().allMatch(node -> node.agent().isAbsent());
   }
 
   /** Skips the features that come with newer defaults, because the upgrade announces them. */

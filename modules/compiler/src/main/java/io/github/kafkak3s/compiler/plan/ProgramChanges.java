@@ -165,6 +165,11 @@ public final class ProgramChanges {
   }
 
   private boolean isUsed(Feature feature) {
+    if (feature == Feature.RENEWAL_RESTARTS || feature == Feature.INDEPENDENT_RENEWALS) {
+      String ability = RestarterAbility.RESTART_AFTER_RENEWAL.text();
+      return restarterAbilitiesIn(before).contains(ability)
+          || restarterAbilitiesIn(after).contains(ability);
+    }
     if (feature.part() != Part.PROVISIONER) {
       return ProgramReplacement.firstJarOf(BundledProgram.BACKUP, after).isPresent();
     }
