@@ -3548,3 +3548,38 @@ kafka: {restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}, lastState
 log: |
   kafka-1 cannot start: No space left on device. Kafka needs more free inodes in /var/lib/kafka/data.
   See: mvn kafka-k3s:explain -Dpage=full-disks
+---
+state: old probes after an update has stopped the idle metadata writes
+bundle: idle-writes-off
+at: [kafka-more-0, kafka-more-1]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-more-0 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+changes:
+  StatefulSet/kafka-more: {status: {updateRevision: new}}
+  Pod/kafka-more-0: {metadata: {labels: {controller-revision-hash: old}}}
+  Pod/kafka-more-1: {metadata: {labels: {controller-revision-hash: old}}}
+---
+state: outdated pod that stores no metadata while the quorum still writes
+bundle: idle-writes-off
+at: [kafka-1]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-1 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+changes:
+  StatefulSet/kafka: {status: {updateRevision: new}}
+  Pod/kafka-0: {metadata: {labels: {controller-revision-hash: old}}}
+  Pod/kafka-1: {metadata: {labels: {controller-revision-hash: old}}}
+---
+state: updated pod that stores no metadata while an outdated pod leads the quorum
+bundle: without-agent
+at: [kafka-2]
+kafka: {started: true, state: {running: {startedAt: "2026-12-20T18:00:00Z"}}}
+log: "[2026-12-20 18:01:04,444] INFO Kafka Server started"
+events: [{reason: Unhealthy, time: "2026-12-20T18:44:50Z", message: "Readiness probe failed: kafka-2 has stored no metadata for 15 seconds. It cannot reach the quorum's leader, or its disk hangs."}]
+quorum: "LeaderId: 0\nCurrentVoters: [0,1,2]\n"
+changes:
+  StatefulSet/kafka: {status: {updateRevision: new}}
+  Pod/kafka-0: {metadata: {labels: {controller-revision-hash: old}}}
+  Pod/kafka-1: {metadata: {labels: {controller-revision-hash: old}}}

@@ -22,7 +22,7 @@ record ReadinessTransitions(IndexedBundle before, IndexedBundle after, BreakingC
     } else if (watchesMetadata(after) && !writesWhileIdle(before)) {
       breaking.addStep(
           TransitionRules.ROLLING_RESTART,
-          "expect this update to wait, because updated pods stay unready until the active controller has the new %s. When status shows that all partitions are in sync, delete the pod of the active controller. Repeat that until an updated pod is the active controller"
+          "expect this update to wait, because updated pods stay unready until the active controller has the new %s. When Kafka runs in every pod, and status shows that all partitions are in sync, delete the pod of the active controller. Repeat that until an updated pod is the active controller"
               .formatted(LiveReadinessScript.IDLE_INTERVAL_PROPERTY));
     }
   }
@@ -32,9 +32,6 @@ record ReadinessTransitions(IndexedBundle before, IndexedBundle after, BreakingC
   }
 
   private static boolean writesWhileIdle(IndexedBundle bundle) {
-    return bundle.nodes(Role.CONTROLLER).values().stream()
-        .flatMap(node ->
-            node.declaredConfig().longValue(LiveReadinessScript.IDLE_INTERVAL_PROPERTY).stream())
-        .allMatch(LiveReadinessScript::canWaitFor);
+    return InSyncProbe.writeWhileIdle(bundle.nodes(Role.CONTROLLER).values());
   }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.manifests.nodes;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,6 +67,14 @@ public final class InSyncProbe {
   /** Returns whether the node is ready only while its metadata log grows. */
   public static boolean watchesMetadataLog(KafkaNode node) {
     return scriptChecks(node).watchesMetadataLog();
+  }
+
+  /** Returns whether the metadata log of an idle quorum grows often enough for the probe. */
+  public static boolean writeWhileIdle(Collection<KafkaNode> controllers) {
+    return controllers.stream()
+        .flatMap(node ->
+            node.declaredConfig().longValue(LiveReadinessScript.IDLE_INTERVAL_PROPERTY).stream())
+        .allMatch(LiveReadinessScript::canWaitFor);
   }
 
   private static boolean isLiveCommand(List<String> words) {

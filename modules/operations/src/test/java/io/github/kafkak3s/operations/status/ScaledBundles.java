@@ -74,6 +74,13 @@ final class ScaledBundles {
               "agent: false\n  bootstrap: false\n  reformat: [kafka-2]\n  topics: {t: {partitions: 1}}",
               ""),
           ""),
+      "idle-writes-off",
+      new Source(
+          KAFKA_YAML.formatted(
+              "agent: false\n  bootstrap: false\n  restarter: true\n  topics: {t: {partitions: 1}}\n"
+                  + "  config: {metadata.max.idle.interval.ms: 0}",
+              EXTRA_BROKER_POOL.replace("replicas: 1", "replicas: 2")),
+          ""),
       "routed",
       new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
       "broker-added",

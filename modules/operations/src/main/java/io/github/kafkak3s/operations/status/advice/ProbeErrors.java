@@ -48,6 +48,10 @@ public final class ProbeErrors {
               .withTraits(Trait.MAY_BE_CONSEQUENCE)),
       KnownError.when(
           ReleasedMessage.STALE_METADATA.pattern().pattern(),
+          error -> new IdleQuorum(error.context()).podsWithOldProbe().contains(error.pod()),
+          (error, match) -> new IdleQuorum(error.context()).explainOldProbes()),
+      KnownError.when(
+          ReleasedMessage.STALE_METADATA.pattern().pattern(),
           error -> error.context().kafka().leader().isPresent()
               && error.context().kafkaPods(PodState::isReady).isEmpty(),
           (error, match) -> Problem.error(
@@ -65,10 +69,11 @@ public final class ProbeErrors {
                   "read the end of its log: "
                       + error.kubectl("logs " + error.pod().name()),
                   DiskErrors.inspectStorage(error.nodeName()),
+                  new IdleQuorum(error.context()).adviceForUpdatedPod(error.pod()),
                   "if the disk and the network work, and the pod stays unready for a minute, it needs a restart",
                   error.deletionAdvice())
               .withQuotedValues(match.group(1))
-              .withTraits(Trait.FOLLOWS_CPU_SHORTAGE)),
+              .withTraits(Trait.FOLLOWS_CPU_SHORTAGE, Trait.DELETES_POD)),
       KnownError.of(
           ReleasedMessage.FROZEN_TIMERS,
           (error, match) -> Problem.error(

@@ -11,6 +11,9 @@ public enum Trait {
   /** The cause is in the pod template or its configuration, so a new revision may have fixed it. */
   OF_POD_TEMPLATE,
 
+  /** The help already has the command that deletes the pod, or the reason to wait. */
+  DELETES_POD,
+
   /** Kafka responds too late to a probe. */
   PROBE_TIMEOUT,
 

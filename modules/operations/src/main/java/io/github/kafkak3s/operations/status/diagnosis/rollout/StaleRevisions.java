@@ -59,6 +59,9 @@ public record StaleRevisions(StatusContext context) {
     if (!isRepaired || problem.isInfo() || pod.isTerminating()) {
       return deletion.withRolloutAdvice(pod, problem);
     }
+    if (problem.hasTrait(Trait.DELETES_POD)) {
+      return problem;
+    }
     String delete = deletion.safeDeletionAdvice(List.of(pod));
     return problem.hasTrait(Trait.OF_POD_TEMPLATE)
         ? UpdateMessages.oldRevision(delete).withPods(problem.pods()).withEvidence(problem.cause())
