@@ -29,47 +29,41 @@ final class Aging {
       "metadata.max.retention.ms", Duration.ofDays(7),
       "log.roll.ms", Duration.ofDays(7)));
 
+  private static final String CONFIG_LINE = "\n  config:\n";
   private static final String DNS_OPTION = "-D" + StaleDnsAnswers.PROPERTY + "=";
   private static final Pattern DNS_SECONDS =
       Pattern.compile(Pattern.quote(DNS_OPTION) + "([0-9]+)");
 
   private Aging() {}
 
-  /**
-   * Returns kafka.yaml with scaled periods. The cluster keeps its defaults version.
-   *
-   * @param statefulSet a StatefulSet that was generated from the file
-   */
-  static String scale(String kafkaYaml, String statefulSet) {
-    String file = addSpecField(kafkaYaml, "automaticUpgrades: false");
-    if (!file.contains("\n  config:\n")) {
-      file = addSpecField(file, "config:");
+  /** Scales the periods in the kafka.yaml of a generated cluster, which keeps its defaults. */
+  static void scale(TestProject project) {
+    project.addSpecFields("automaticUpgrades: false");
+    if (!project.read("kafka.yaml").contains(CONFIG_LINE)) {
+      project.addSpecFields("config:");
     }
+    String file = project.read("kafka.yaml");
     for (Map.Entry<String, Duration> period : PERIODS.entrySet()) {
       long millis =
           Math.max(period.getValue().toMillis() / FACTOR, SHORTEST_PERIOD_OF_KAFKA.toMillis());
       file = file.replaceFirst("(?m)^    " + Pattern.quote(period.getKey()) + ":.*\n", "")
-          .replace("\n  config:\n", "\n  config:\n    " + period.getKey() + ": " + millis + "\n");
+          .replace(CONFIG_LINE, CONFIG_LINE + "    " + period.getKey() + ": " + millis + "\n");
     }
-    Optional<Long> seconds = dnsSecondsOf(statefulSet);
-    if (seconds.isEmpty()) {
-      return file;
+    Optional<Long> seconds = dnsSecondsOf(project.read("deploy/kafka/kafka-statefulset.yaml"));
+    if (seconds.isPresent()) {
+      // Zero would turn the cache off.
+      file = addJvmOption(file, DNS_OPTION + Math.max(1, seconds.get() / FACTOR));
     }
-    // Zero would turn the cache off.
-    return addJvmOption(file, DNS_OPTION + Math.max(1, seconds.get() / FACTOR));
+    project.write("kafka.yaml", file);
   }
 
   /** Returns the life of the JVM's DNS answers. The last option wins. */
-  static Optional<Long> dnsSecondsOf(String statefulSet) {
+  private static Optional<Long> dnsSecondsOf(String statefulSet) {
     return DNS_SECONDS
         .matcher(statefulSet)
         .results()
         .map(option -> Long.parseLong(option.group(1)))
         .reduce((first, last) -> last);
-  }
-
-  private static String addSpecField(String file, String field) {
-    return file.replace("\nspec:\n", "\nspec:\n  " + field + "\n");
   }
 
   private static String addJvmOption(String file, String option) {

@@ -76,8 +76,7 @@ final class FaultSite {
       project().mvn("generate");
     }
     if (variants.contains(Variant.AGED)) {
-      String statefulSet = project().read("deploy/kafka/kafka-statefulset.yaml");
-      project().write("kafka.yaml", Aging.scale(project().read("kafka.yaml"), statefulSet));
+      Aging.scale(project());
       project().mvn("generate");
     }
     createVolumeDirectories();
