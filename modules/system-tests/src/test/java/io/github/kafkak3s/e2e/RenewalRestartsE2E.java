@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OnCluster
 class RenewalRestartsE2E {
   private static final String HOST = "kafka.example.org";
+  private static final String WRONG_HOST = "shop.example.org";
   private static final int EXTERNAL_PORT = 9097;
   private static final int INTERNAL_PORT = 9095;
   private static final String[] PODS = {"kafka-0", "kafka-1", "kafka-2"};
@@ -64,9 +65,13 @@ class RenewalRestartsE2E {
 
   @Test
   @Order(20)
-  void loadsRenewedCertificateOfTheCluster() {
+  void renewsExpiringCertificateAlthoughListenerSecretIsWrong() {
     testCluster.runScenario(
-        "renewal: the cluster's certificate", ExpectedRestarts.onceEach(PODS), () -> {
+        "renewal: the cluster's certificate, beside a wrong Secret",
+        ExpectedRestarts.onceEach(PODS),
+        () -> {
+          issueListenerCertificate(WRONG_HOST);
+          restarter.awaitLastLogLine("is not valid for " + HOST);
           X509Certificate renewed = issueClusterCertificate(LIFETIME);
           awaitRestarts(3);
           assertServed(renewed, INTERNAL_PORT);
@@ -80,7 +85,7 @@ class RenewalRestartsE2E {
         "renewal: the cluster's and a listener's certificate",
         ExpectedRestarts.onceEach(PODS),
         () -> {
-          X509Certificate external = issueListenerCertificate();
+          X509Certificate external = issueListenerCertificate(HOST);
           X509Certificate renewed = issueClusterCertificate(LIFETIME);
           awaitRestarts(6);
           assertServed(external, EXTERNAL_PORT);
@@ -133,7 +138,7 @@ class RenewalRestartsE2E {
         testCluster,
         TlsIdentity.parseCertificates(readSecret("kafka-tls", "crt")).get(0));
     first = issueClusterCertificate(FIRST_LIFETIME);
-    issueListenerCertificate();
+    issueListenerCertificate(HOST);
     testCluster.applyManifests();
     testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
     testCluster.awaitRollout();
@@ -145,10 +150,11 @@ class RenewalRestartsE2E {
   }
 
   /** Writes the Secret without {@code ca.crt}, as a public issuer does. */
-  private static X509Certificate issueListenerCertificate() throws GeneralSecurityException {
+  private static X509Certificate issueListenerCertificate(String host)
+      throws GeneralSecurityException {
     TlsIdentity identity = CertificateAuthority.createForCluster("public")
         .withLifetime(LIFETIME)
-        .issue(new X500Principal("CN=" + HOST), List.of(HOST), List.of());
+        .issue(new X500Principal("CN=" + host), List.of(host), List.of());
     testCluster.project().write("public/tls.crt", identity.chainPem());
     testCluster.project().write("public/tls.key", identity.keyPem(Optional.empty()));
     SimulatedIssuer.applySecret(testCluster, "public", "public");
