@@ -11,6 +11,7 @@ import io.github.kafkak3s.loopback.LoopbackClient;
 import io.github.kafkak3s.loopback.LoopbackKubectl;
 import io.github.kafkak3s.loopback.Runbook;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class PowerCutAndLostDiskTest {
       client.createTopic(TOPIC, 3, 3);
       assertEquals(RECORDS, client.produce(TOPIC, RECORDS));
 
-      cluster.nodesByPodName().values().forEach(BareNode::kill);
+      killAllWithAbsentNodeEligible(cluster, client);
       List<BareNode> survivors = List.of(cluster.node("kafka-0"), cluster.node("kafka-1"));
       for (BareNode node : survivors) {
         node.start();
@@ -61,6 +62,21 @@ class PowerCutAndLostDiskTest {
 
       assertEquals(RECORDS, client.consume(TOPIC, "billing", RECORDS));
     }
+  }
+
+  /**
+   * Kills all nodes so that Kafka waits for the node that stays off. After a simultaneous kill, the
+   * controller can fence that node first, and then elects a survivor by itself. With only two
+   * replicas left in the ISR, both stay eligible in either order.
+   */
+  private static void killAllWithAbsentNodeEligible(
+      GeneratedCluster cluster, LoopbackClient client) {
+    cluster.node("kafka-0").kill();
+    Polling.until(
+        () -> client.partitions(TOPIC),
+        partitions -> partitions.stream().allMatch(each -> each.inSync().equals(Set.of(1, 2))));
+    cluster.node("kafka-1").kill();
+    cluster.node(POD).kill();
   }
 
   private static void electSurvivors(GeneratedCluster cluster) throws Exception {
