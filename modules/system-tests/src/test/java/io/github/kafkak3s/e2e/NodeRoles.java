@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.kafkak3s.faults.history.WorkloadTopic;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,15 +19,26 @@ record NodeRoles(FaultSite site, String prefix) {
   /** An election fills the JVMs' DNS caches, which would hide an outage of DNS for this long. */
   private static final Duration DNS_CACHE_TIME = Duration.ofSeconds(31);
 
+  /** A lab node, and the id of its broker if one was running when the node was found. */
+  record FoundNode(int number, Optional<Integer> brokerId) {}
+
   /** Returns the node for a role of the step {@code let}. */
-  int find(String role) {
+  FoundNode find(String role) {
     return switch (role) {
-      case "1", "2", "3" -> Integer.parseInt(role);
-      case "controller" -> activeController().node();
-      case "follower" -> activeController().node() % Lab.KAFKA_NODES.size() + 1;
+      case "1", "2", "3" -> withBrokerId(Integer.parseInt(role));
+      case "controller" -> withBrokerId(activeController().node());
+      case "follower" -> withBrokerId(activeController().node() % Lab.KAFKA_NODES.size() + 1);
       case "last-leader" -> findLastLeader();
-      default -> leaderOf(role.substring("leader ".length()));
+      default -> withBrokerId(leaderOf(role.substring("leader ".length())));
     };
+  }
+
+  private FoundNode withBrokerId(int node) {
+    Optional<Integer> brokerId = site.kafkaOn(List.of(node)).stream()
+        .filter(kafka -> kafka.hasRole("broker"))
+        .map(KafkaProcess::id)
+        .findFirst();
+    return new FoundNode(node, brokerId);
   }
 
   private KafkaProcess activeController() {
@@ -65,12 +77,12 @@ record NodeRoles(FaultSite site, String prefix) {
    * Returns the node that Kafka waits for after a power cut of all nodes. To find it, this method
    * boots the nodes once without clients, and then returns their volumes to the moment of the cut.
    */
-  private int findLastLeader() {
+  private FoundNode findLastLeader() {
     Lab lab = site.lab();
     lab.node(Lab.CLIENT_NODE, "disconnect");
     Lab.KAFKA_NODES.forEach(node -> lab.node(node, "save-volumes cut"));
     lab.boot(Lab.KAFKA_NODES);
-    int leader = leaderOf(WorkloadTopic.PLAIN.partitions().get(0));
+    FoundNode leader = withBrokerId(leaderOf(WorkloadTopic.PLAIN.partitions().get(0)));
     lab.cutPower();
     Lab.KAFKA_NODES.forEach(node -> lab.node(node, "restore-volumes cut"));
     lab.node(Lab.CLIENT_NODE, "connect");

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** Runs the commands of a runbook, as the goal explain prints them for the site's cluster. */
 record RunbookSteps(FaultSite site) {
+  /** The topic that the administrator enters for the placeholder {@code <topic>}. */
+  private static final String TOPIC = "orders";
+
   /** Runs a step with the arguments {@code <page> <pod> <text>} in the project. */
   String runInProject(Step step) {
     String[] arguments = step.arguments().split(" ", 3);
@@ -41,6 +44,6 @@ record RunbookSteps(FaultSite site) {
 
   private String findBlock(String page, String pod, String text) {
     String printed = site.project().mvn("explain", "-q", "-Dpage=" + page, "-Dpod=" + pod);
-    return Runbook.of(page, printed).findBlock(text);
+    return Runbook.of(page, printed.replace("<topic>", TOPIC)).findBlock(text);
   }
 }

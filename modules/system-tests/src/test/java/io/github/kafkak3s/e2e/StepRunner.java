@@ -261,11 +261,9 @@ final class StepRunner {
    * Sets a variable to the number of a lab node, and its {@code _id} variant to the broker's id.
    */
   private void bind(String variable, String role) {
-    int node = roles.find(role);
-    variables.put(variable, Integer.toString(node));
-    site.kafkaOn(List.of(node)).stream()
-        .filter(kafka -> kafka.hasRole("broker"))
-        .forEach(broker -> variables.put(variable + "_id", Integer.toString(broker.id())));
+    NodeRoles.FoundNode node = roles.find(role);
+    variables.put(variable, Integer.toString(node.number()));
+    node.brokerId().ifPresent(id -> variables.put(variable + "_id", Integer.toString(id)));
     latestChange = System.currentTimeMillis();
   }
 
