@@ -23,19 +23,18 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the {@code status} messages for simulated healthy and broken clusters. */
 class StatesTest {
-  /**
-   * Transient states: a pod that is starting, pulling its image, terminating or catching up on
-   * partitions.
-   */
-  private static final List<String> TRANSIENT_STATES = List.of(
-      "{at: [%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}}",
+  private static final String STARTING =
+      "{at: [%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}}}";
+  private static final String PULLING_IMAGE =
       "{at: [%1$s], format: {state: {waiting: {reason: PodInitializing}}},"
-          + " events: [{reason: Pulling, time: '2026-12-20T18:44:00Z', message: Pulling}]}",
-      "{changes: {Pod/%1$s: {metadata: {deletionTimestamp: '2026-12-20T18:46:00Z'}}}}",
+          + " events: [{reason: Pulling, time: '2026-12-20T18:44:00Z', message: Pulling}]}";
+  private static final String TERMINATING =
+      "{changes: {Pod/%1$s: {metadata: {deletionTimestamp: '2026-12-20T18:46:00Z'}}}}";
+  private static final String CATCHING_UP =
       "{at: [%1$s], kafka: {started: true, state: {running: {startedAt: '2026-12-20T18:35:00Z'}}},"
           + " log: '[2026-12-20 18:36:04,444] INFO Kafka Server started',"
           + " events: [{reason: Unhealthy, time: '2026-12-20T18:44:50Z',"
-          + " message: 'Readiness probe failed: %1$s copies 6 of 56 partitions'}]}");
+          + " message: 'Readiness probe failed: %1$s copies 6 of 56 partitions'}]}";
 
   @Test
   void messagesMatchGoldenFile() throws Exception {
@@ -73,8 +72,9 @@ class StatesTest {
       if (!state.textAt("bundle").isEmpty() || affected.contains("Pod/*=null") || pod.isEmpty()) {
         continue;
       }
-      YamlNode info = YamlNodes.parse(
-          TRANSIENT_STATES.get(next++ % TRANSIENT_STATES.size()).formatted(pod.get()));
+      List<String> candidates = transientStatesFor(state.textAt("state"));
+      YamlNode info =
+          YamlNodes.parse(candidates.get(next++ % candidates.size()).formatted(pod.get()));
       List<Problem> together = new SimulatedKubernetes(committed, state, info).problems();
       new SimulatedKubernetes(committed, state)
           .problems().stream()
@@ -89,6 +89,20 @@ class StatesTest {
     }
     assertTrue(next > 50);
     assertEquals("", String.join("\n", hidden));
+  }
+
+  /** Returns the transient states of another pod that leave the symptoms of a state visible. */
+  private static List<String> transientStatesFor(String stateName) {
+    return switch (stateName) {
+      // Elections are normal while a Kafka node starts.
+      case "elections that time out on busy nodes" ->
+        List.of(PULLING_IMAGE, TERMINATING, CATCHING_UP);
+      // One controller is already down, so stopping another one leaves the quorum without a leader.
+      case "full disk while the nodes are busy",
+          "node down with the only replica of a partition",
+          "broker that Kafka waits for is down after a power cut" -> List.of(STARTING, CATCHING_UP);
+      default -> List.of(STARTING, PULLING_IMAGE, TERMINATING, CATCHING_UP);
+    };
   }
 
   private static boolean allOtherPodsHaveProblems(
