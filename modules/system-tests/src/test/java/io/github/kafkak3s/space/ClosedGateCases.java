@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.kafkak3s.Polling;
 import io.github.kafkak3s.program.ledger.BackupLedger;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,20 +147,17 @@ record ClosedGateCases(GuardedBroker broker) {
         new AccessControlEntry("User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
   }
 
-  /** Checks the names of the metrics and internals that the agent reads. Call it after writes. */
-  void agentMeasuresService() throws IOException {
+  /** Checks the names of the metrics and internals that the agent reads. */
+  void agentMeasuresService() throws Exception {
     Path usage = broker.node().directory().resolve("usage");
-    for (String key : List.of(
-        "traffic.bytesIn",
-        "traffic.bytesOut",
-        "produce.micros",
-        "sync.count",
-        "hook.space-guard")) {
-      Pattern positive = Pattern.compile("(?m)^" + Pattern.quote(key) + "=[1-9]");
-      Polling.until(
-          () -> Files.exists(usage) ? Files.readString(usage, UTF_8) : "",
-          text -> positive.matcher(text).find());
-    }
+    awaitPositiveValuesUnderTraffic(
+        usage,
+        List.of(
+            "traffic.bytesIn",
+            "traffic.bytesOut",
+            "produce.micros",
+            "sync.count",
+            "hook.space-guard"));
     assertTrue(broker.metrics().contains("\nkafka_node_log_sync_seconds "));
     assertTrue(Files.exists(usage.resolveSibling("start-progress")));
     assertEquals(
@@ -173,6 +169,31 @@ record ClosedGateCases(GuardedBroker broker) {
             .filter(line -> line.matches(
                 "The agent's task (\\S*disk-space|rejected-|retention-|service-|start-).*"))
             .toList());
+  }
+
+  /**
+   * Writes and reads records until the usage report has a positive value for each key. The agent
+   * compares periodic samples, so it does not report traffic that ends before its first sample.
+   */
+  private void awaitPositiveValuesUnderTraffic(Path usage, List<String> keys) throws Exception {
+    String topic = "traffic";
+    broker.createTopic(topic, 1, Map.of());
+    try (KafkaProducer<String, String> producer = broker.producer(Map.of());
+        KafkaConsumer<String, String> consumer =
+            broker.consumer(Map.of("auto.offset.reset", "earliest"))) {
+      consumer.assign(List.of(new TopicPartition(topic, 0)));
+      Polling.until(
+          () -> {
+            producer.send(new ProducerRecord<>(topic, "record")).get();
+            consumer.poll(Duration.ofSeconds(1));
+            return Files.exists(usage) ? Files.readString(usage, UTF_8) : "";
+          },
+          report -> keys.stream().allMatch(key -> hasPositiveValue(report, key)));
+    }
+  }
+
+  private static boolean hasPositiveValue(String report, String key) {
+    return report.lines().anyMatch(line -> line.matches(Pattern.quote(key) + "=[1-9][0-9]*"));
   }
 
   private static void assertFails(Class<? extends Exception> expected, Future<?> result) {
